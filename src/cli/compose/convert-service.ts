@@ -1,38 +1,38 @@
 /** Converts a stack's service to an API service spec. Source: `cli: cli/compose/convert/service.go`. */
+
 import type {
   ConfigReference,
   ContainerSpec,
   CredentialSpec,
   EndpointSpec,
-  FailureAction,
   GenericResource,
   HealthConfig,
   NetworkAttachmentConfig,
   PortConfig,
   ResourceRequirements,
-  RestartCondition,
   RestartPolicy,
   SecretReference,
-  UpdateConfig as SentUpdateConfig,
   ServiceMode,
   ServiceSpec,
-  UpdateOrder,
+  UpdateConfig,
 } from '../../docker/engine-api.ts';
-import { orThrow, ParseError, type ParseResult, parsed, tryParse } from '../../lib/go-template/parse-result.ts';
+import { encode } from '../../docker/go-types/encode.ts';
+import * as swarm from '../../docker/go-types/swarm.ts';
+import { ParseError, type ParseResult, parsed, tryParse } from '../../lib/go-template/parse-result.ts';
 import { sortedBy, sortedEntries } from '../../lib/sorted-by.ts';
 import { newCapabilities } from '../opts/capability.ts';
 import { cut } from '../opts/cut.ts';
 import { parseDecimalInt } from '../opts/go-number.ts';
 import { toHostsLine } from '../opts/host-entry.ts';
 import { sortedRecord } from '../opts/key-value.ts';
-import { parseNanoCpus } from '../opts/nano-cpus.ts';
 import { withoutEmpty } from '../spec/omit-empty.ts';
-import { privilegesWith, sentContainerSpec, sentHealthConfig, sentUpdateConfig } from '../spec/spec-parts.ts';
+import { privilegesWith } from '../spec/privileges.ts';
 import { blockLabels, visitLabels } from './behaviour-block.ts';
 import { convertMount } from './convert-mounts.ts';
 import { defaultNetwork } from './convert-networks.ts';
+import { convertFields } from './field-keys.ts';
 import { imageLabel, scoped, stackLabels } from './namespace.ts';
-import type { DeployConfig, HealthcheckConfig, ServiceConfig, StackFile, UpdateConfig } from './stack-file.ts';
+import type { DeployConfig, ServiceConfig, StackFile } from './stack-file.ts';
 
 /** The secrets and configs that the service refers to, with their IDs. */
 export interface ServiceFiles {
@@ -62,13 +62,12 @@ function serviceSpec(
   // The parts that can fail are converted in Docker's order, which decides which error is reported.
   const mode = convertMode(deploy);
   const mounts = (service.volumes ?? []).map((mount) => convertMount(stack, mount, file.volumes));
-  const resources = convertResources(deploy);
+  const resources = convertResources(service);
   const restartPolicy = convertRestartPolicy(service);
-  const healthcheck = convertHealthcheck(service.healthcheck);
+  const healthcheck = convertHealthcheck(service);
   const networks = convertServiceNetworks(stack, name, service, file);
   const task = {
-    ContainerSpec: sentContainerSpec({
-      ...containerSpec(stack, service),
+    ContainerSpec: encode(swarm.containerSpec, containerSpec(stack, service), {
       Privileges: privilegesWith(convertCredentialSpec(stack, service, files.configs)),
       Mounts: mounts,
       Healthcheck: healthcheck,
@@ -77,7 +76,7 @@ function serviceSpec(
     }),
     Resources: resources,
     RestartPolicy: restartPolicy,
-    Placement: placement(deploy),
+    Placement: placement(service),
     Networks: networks,
     LogDriver: logDriver(service),
     ForceUpdate: 0,
@@ -87,8 +86,8 @@ function serviceSpec(
     Labels: stackLabels(stack, deploy.labels, { [imageLabel]: service.image, ...visitLabels(service.extras) }),
     TaskTemplate: withoutEmpty(task, ['ForceUpdate']),
     Mode: mode,
-    UpdateConfig: convertUpdateConfig(deploy.update_config),
-    RollbackConfig: convertUpdateConfig(deploy.rollback_config),
+    UpdateConfig: deploy.update_config ? convertUpdateConfig('update', service) : undefined,
+    RollbackConfig: deploy.rollback_config ? convertUpdateConfig('rollback', service) : undefined,
     EndpointSpec: endpointSpec(service),
   });
 }
@@ -97,23 +96,15 @@ function serviceSpec(
 function containerSpec(stack: string, service: ServiceConfig): ContainerSpec {
   const capabilities = newCapabilities(service.cap_add ?? [], service.cap_drop ?? []);
   return {
+    ...convertFields('container', service),
     Image: service.image,
     Labels: stackLabels(stack, service.labels, blockLabels(service.extras)),
     Command: service.entrypoint ?? [],
     Args: service.command ?? [],
-    Hostname: service.hostname,
     Env: environment(service),
-    Dir: service.working_dir,
-    User: service.user,
-    Init: service.init ?? undefined,
-    StopSignal: service.stop_signal,
-    TTY: service.tty,
     OpenStdin: service.stdin_open,
-    ReadOnly: service.read_only,
-    StopGracePeriod: service.stop_grace_period ?? undefined,
     Hosts: (service.extra_hosts ?? []).map(toHostsLine),
     DNSConfig: dnsConfig(service),
-    Isolation: service.isolation,
     Sysctls: optionalRecord(service.sysctls),
     CapabilityAdd: capabilities.add,
     CapabilityDrop: capabilities.drop,
@@ -126,9 +117,9 @@ function environment({ environment: variables }: ServiceConfig): string[] {
   return [...(variables ?? [])].map(([name, value]) => (value === null ? name : `${name}=${value}`)).sort();
 }
 
-function dnsConfig({ dns, dns_search: search }: ServiceConfig) {
-  if (dns === null && search === null) return undefined;
-  return withoutEmpty({ Nameservers: dns ?? [], Search: search ?? [] });
+function dnsConfig(service: ServiceConfig) {
+  const fields = convertFields('dns', service);
+  return Object.keys(fields).length > 0 ? encode(swarm.dnsConfig, fields) : undefined;
 }
 
 function ulimits({ ulimits: limits }: ServiceConfig) {
@@ -145,16 +136,16 @@ function optionalRecord(map: ReadonlyMap<string, string> | null | undefined): Re
   return map?.size ? sortedRecord(map) : undefined;
 }
 
-function placement({ placement: { constraints, preferences, max_replicas_per_node: most } }: DeployConfig) {
-  return withoutEmpty({
-    Constraints: constraints ?? [],
+function placement(service: ServiceConfig) {
+  const { preferences } = service.deploy.placement;
+  return encode(swarm.placement, convertFields('placement', service), {
     Preferences: (preferences ?? []).map(({ spread }) => ({ Spread: { SpreadDescriptor: spread } })),
-    MaxReplicas: most,
   });
 }
 
-function endpointSpec({ deploy, ports }: ServiceConfig): EndpointSpec {
-  const sent = (ports ?? []).map((port) =>
+function endpointSpec(service: ServiceConfig): EndpointSpec {
+  const { Mode, ...fields } = convertFields('endpoint', service);
+  const sent = (service.ports ?? []).map((port) =>
     withoutEmpty({
       Protocol: port.protocol as PortConfig['Protocol'],
       TargetPort: port.target,
@@ -163,7 +154,8 @@ function endpointSpec({ deploy, ports }: ServiceConfig): EndpointSpec {
     }),
   );
   return withoutEmpty({
-    Mode: deploy.endpoint_mode.toLowerCase() as EndpointSpec['Mode'],
+    Mode: Mode?.toLowerCase() as typeof Mode,
+    ...fields,
     Ports: sent.sort((a, b) => (a.PublishedPort ?? 0) - (b.PublishedPort ?? 0)),
   });
 }
@@ -184,13 +176,10 @@ function convertMode({ mode, replicas }: DeployConfig): ServiceMode {
   }
 }
 
-function convertResources({ resources: { limits, reservations } }: DeployConfig): ResourceRequirements {
-  const amounts = ({ cpus, memory }: { cpus: string; memory: number }) => ({
-    NanoCPUs: cpus === '' ? 0 : orThrow(parseNanoCpus(cpus)),
-    MemoryBytes: memory,
-  });
+function convertResources(service: ServiceConfig): ResourceRequirements {
+  const { limits, reservations } = service.deploy.resources;
   const converted: ResourceRequirements = {};
-  if (limits) converted.Limits = withoutEmpty({ ...amounts(limits), Pids: limits.pids });
+  if (limits) converted.Limits = withoutEmpty(convertFields('limits', service));
   if (reservations) {
     const generic = (reservations.generic_resources ?? []).map(
       ({ discrete_resource_spec: resource }): GenericResource =>
@@ -198,21 +187,15 @@ function convertResources({ resources: { limits, reservations } }: DeployConfig)
           ? { DiscreteResourceSpec: withoutEmpty({ Kind: resource.kind, Value: resource.value }) }
           : ({} as GenericResource),
     );
-    converted.Reservations = withoutEmpty({ ...amounts(reservations), GenericResources: generic });
+    converted.Reservations = withoutEmpty({ ...convertFields('reservations', service), GenericResources: generic });
   }
   return converted;
 }
 
 /** `deploy.restart_policy`, or else what `restart` means for a service. */
-function convertRestartPolicy({ restart, deploy }: ServiceConfig): RestartPolicy | undefined {
-  const policy = deploy.restart_policy;
-  if (!policy) return restartPolicyFrom(restart);
-  return {
-    ...(policy.condition !== '' && { Condition: policy.condition as RestartCondition }),
-    ...(policy.delay !== null && { Delay: policy.delay }),
-    ...(policy.max_attempts !== null && { MaxAttempts: policy.max_attempts }),
-    ...(policy.window !== null && { Window: policy.window }),
-  };
+function convertRestartPolicy(service: ServiceConfig): RestartPolicy | undefined {
+  if (!service.deploy.restart_policy) return restartPolicyFrom(service.restart);
+  return encode(swarm.restartPolicy, convertFields('restart', service));
 }
 
 function restartPolicyFrom(restart: string): RestartPolicy | undefined {
@@ -235,32 +218,18 @@ function restartPolicyFrom(restart: string): RestartPolicy | undefined {
   }
 }
 
-function convertHealthcheck(healthcheck: HealthcheckConfig | null): HealthConfig | undefined {
+function convertHealthcheck(service: ServiceConfig): HealthConfig | undefined {
+  const { healthcheck } = service;
   if (!healthcheck) return undefined;
   if (healthcheck.disable) {
     if (healthcheck.test?.length) throw new ParseError("test and disable can't be set at the same time");
     return { Test: ['NONE'] };
   }
-  return sentHealthConfig({
-    Test: healthcheck.test ?? [],
-    Interval: healthcheck.interval ?? 0,
-    Timeout: healthcheck.timeout ?? 0,
-    StartPeriod: healthcheck.start_period ?? 0,
-    StartInterval: healthcheck.start_interval ?? 0,
-    Retries: healthcheck.retries ?? 0,
-  });
+  return encode(swarm.healthConfig, convertFields('health', service), { Test: healthcheck.test ?? [] });
 }
 
-function convertUpdateConfig(config: UpdateConfig | null): SentUpdateConfig | undefined {
-  if (!config) return undefined;
-  return sentUpdateConfig({
-    Parallelism: config.parallelism ?? 1,
-    Delay: config.delay,
-    FailureAction: config.failure_action as FailureAction,
-    Monitor: config.monitor,
-    MaxFailureRatio: config.max_failure_ratio,
-    Order: config.order as UpdateOrder,
-  });
+function convertUpdateConfig(group: 'update' | 'rollback', service: ServiceConfig): UpdateConfig {
+  return encode(swarm.updateConfig, { Parallelism: 1 }, convertFields(group, service));
 }
 
 /** A service gets its short name as an alias on user-defined networks, but not on predefined ones. */

@@ -4,9 +4,11 @@
  * Source: `cli: cli/compose/interpolation/interpolation.go`, `cli/compose/loader/interpolate.go`.
  */
 
+import type { FieldKind } from '../../docker/service-fields.ts';
 import { parseFloat64, quote } from '../../lib/go-template/go-strconv.ts';
 import { ParseError, type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { parseDecimalInt } from '../opts/go-number.ts';
+import { castKeys } from './field-keys.ts';
 import { type Lookup, substitute } from './substitute.ts';
 import { isMapping, type Mapping, type Value } from './value.ts';
 
@@ -23,18 +25,22 @@ export interface Interpolation {
   diagnostic(path: string, message: string): string;
 }
 
+const FIELD_CASTS: Partial<Record<FieldKind, Cast>> = {
+  bool: toBoolean,
+  int: toInt,
+  uint: toInt,
+  count: toInt,
+  ratio: toFloat,
+};
+
 const casts: Interpolation['casts'] = [
+  ...castKeys.flatMap(([path, kind]) =>
+    FIELD_CASTS[kind] ? [[`services.*.${path}`, FIELD_CASTS[kind]] as const] : [],
+  ),
   ['services.*.configs.[].mode', toInt],
   ['services.*.secrets.[].mode', toInt],
-  ['services.*.healthcheck.retries', toInt],
   ['services.*.healthcheck.disable', toBoolean],
   ['services.*.deploy.replicas', toInt],
-  ['services.*.deploy.update_config.parallelism', toInt],
-  ['services.*.deploy.update_config.max_failure_ratio', toFloat],
-  ['services.*.deploy.rollback_config.parallelism', toInt],
-  ['services.*.deploy.rollback_config.max_failure_ratio', toFloat],
-  ['services.*.deploy.restart_policy.max_attempts', toInt],
-  ['services.*.deploy.placement.max_replicas_per_node', toInt],
   ['services.*.ports.[].target', toInt],
   ['services.*.ports.[].published', toInt],
   ['services.*.ulimits.*', toInt],
@@ -42,9 +48,7 @@ const casts: Interpolation['casts'] = [
   ['services.*.ulimits.*.soft', toInt],
   ['services.*.privileged', toBoolean],
   ['services.*.oom_score_adj', toInt],
-  ['services.*.read_only', toBoolean],
   ['services.*.stdin_open', toBoolean],
-  ['services.*.tty', toBoolean],
   ['services.*.volumes.[].read_only', toBoolean],
   ['services.*.volumes.[].volume.nocopy', toBoolean],
   ['networks.*.external', toBoolean],

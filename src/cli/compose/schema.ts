@@ -4,7 +4,9 @@
  * Source: the rules of `cli: cli/compose/schema/data/config_schema_v3.*.json`; each version only adds to the one
  * before.
  */
+
 import { BEHAVIOUR_KEY, blockRule } from './behaviour-block.ts';
+import { fieldRules } from './field-keys.ts';
 import { anything, closed, keyed, listOf, open, type Properties, type } from './schema-builders.ts';
 import type { Rule } from './validate.ts';
 
@@ -82,11 +84,9 @@ function service(minor: number): Rule {
       external_links: uniqueTexts,
       extra_hosts: pairs,
       healthcheck: healthcheck(minor),
-      hostname: text,
+      ...fieldRules('container', minor),
       image: text,
-      ...since(minor, 7, { init: bool }),
       ipc: text,
-      ...since(minor, 5, { isolation: text }),
       labels: pairs,
       links: uniqueTexts,
       logging: closed({ driver: text, options: keyed(/^.+$/, type('string', 'number', 'null')) }),
@@ -96,25 +96,19 @@ function service(minor: number): Rule {
       pid: type('string', 'null'),
       ports: ports(minor),
       privileged: bool,
-      read_only: bool,
       restart: text,
       security_opt: uniqueTexts,
       shm_size: type('number', 'string'),
       ...since(minor, 1, { secrets: fileReferences }),
       sysctls: pairs,
       stdin_open: bool,
-      stop_grace_period: duration,
-      stop_signal: text,
       tmpfs: textOrTexts,
-      tty: bool,
       ulimits: keyed(/^[a-z]+$/, {
         oneOf: [integer, closed({ hard: integer, soft: integer }, { required: ['soft', 'hard'] })],
       }),
       ...since(minor, 13, { oom_score_adj: integer }),
-      user: text,
       userns_mode: text,
       volumes: mounts(minor),
-      working_dir: text,
       ...since(minor, 7, { [BEHAVIOUR_KEY]: block }),
     },
     extensions(minor, 7),
@@ -182,12 +176,11 @@ function healthcheck(minor: number): Rule {
   const time = minor >= 4 ? duration : text;
   return closed({
     disable: bool,
+    ...fieldRules('health', minor),
     interval: time,
     retries: number,
     test: command,
     timeout: time,
-    ...since(minor, 4, { start_period: duration }),
-    ...since(minor, 12, { start_interval: duration }),
   });
 }
 
@@ -195,17 +188,16 @@ function deployment(minor: number): Rule {
   return closed(
     {
       mode: text,
-      ...since(minor, 2, { endpoint_mode: text }),
+      ...fieldRules('endpoint', minor),
       replicas: integer,
       labels: pairs,
       ...since(minor, 7, { rollback_config: updateConfig(minor) }),
       update_config: updateConfig(minor),
       resources: resources(minor),
-      restart_policy: closed({ condition: text, delay: duration, max_attempts: integer, window: duration }),
+      restart_policy: closed(fieldRules('restart', minor)),
       placement: closed({
-        constraints: listOf(text),
+        ...fieldRules('placement', minor),
         ...since(minor, 3, { preferences: listOf(closed({ spread: text })) }),
-        ...since(minor, 8, { max_replicas_per_node: integer }),
       }),
     },
     { types: ['object', 'null'] },
@@ -214,21 +206,16 @@ function deployment(minor: number): Rule {
 
 function updateConfig(minor: number): Rule {
   return closed({
-    parallelism: integer,
-    delay: duration,
-    failure_action: text,
-    monitor: duration,
-    max_failure_ratio: number,
+    ...fieldRules('update', minor),
     ...since(minor, 4, { order: { types: ['string'], enum: ['start-first', 'stop-first'] } }),
   });
 }
 
 function resources(minor: number): Rule {
-  const amounts = { cpus: text, memory: text };
   const generic = listOf(closed({ discrete_resource_spec: closed({ kind: text, value: number }) }));
   return closed({
-    limits: closed({ ...amounts, ...since(minor, 9, { pids: integer }) }),
-    reservations: closed({ ...amounts, ...since(minor, 5, { generic_resources: generic }) }),
+    limits: closed(fieldRules('limits', minor)),
+    reservations: closed({ ...fieldRules('reservations', minor), ...since(minor, 5, { generic_resources: generic }) }),
   });
 }
 

@@ -4,19 +4,17 @@
  * Source: `cli: cli/compose/types/types.go`.
  * Simplified: `oom_score_adj` is missing, because Docker drops it too (its decoder has no name for the field).
  */
-import { mergeByKey, mergeLogging, mergeNetworkAttachment, replaceByLatest } from './merge.ts';
+import { count, fieldShapes, size, time } from './field-keys.ts';
+import { mergeByKey, mergeLogging, mergeNetworkAttachment } from './merge.ts';
 import {
   alwaysPrinted,
   bool,
-  bytes,
-  duration,
   type Infer,
   integer,
   listOf,
   mapOf,
   merging,
   optional,
-  ratio,
   type Shape,
   sectionOf,
   struct,
@@ -26,13 +24,11 @@ import {
 } from './shape.ts';
 import {
   commandWords,
-  durationNanos,
   externalName,
   healthcheckTest,
   hosts,
   longMount,
   longPorts,
-  memoryAmount,
   networkMap,
   oneText,
   pairs,
@@ -44,10 +40,6 @@ import {
   withContext,
 } from './transforms.ts';
 
-/** An optional number such as `replicas`. A later file overrides it even with zero. */
-export const count = replaceByLatest(optional(unsigned));
-export const time = transformed(duration, durationNanos);
-export const size = transformed(bytes, memoryAmount);
 export const textList = transformed(listOf(text), oneText);
 export const command = merging(transformed(listOf(text), commandWords), (first, second) =>
   second && second.length > 0 ? second : first,
@@ -81,6 +73,7 @@ export const fileReferences = merging(listOf(fileReference), (first, second) =>
   mergeByKey(first, second, ({ source }) => source),
 );
 
+/** Unlike those of the API, all its numbers are optional. */
 export const healthcheck = struct({
   test: transformed(listOf(text), healthcheckTest),
   timeout: optional(time),
@@ -91,24 +84,14 @@ export const healthcheck = struct({
   disable: bool,
 });
 
-export const updateConfig = struct({
-  parallelism: count,
-  delay: time,
-  failure_action: text,
-  monitor: time,
-  max_failure_ratio: ratio,
-  order: text,
-});
+export const updateConfig = struct(fieldShapes('update'));
 
 const resources = struct({
-  limits: optional(
-    struct({ cpus: text, memory: size, pids: integer }, { cpus: 'cpus', memory: 'memory', pids: 'pids' }),
-  ),
+  limits: optional(struct(fieldShapes('limits'), { cpus: 'cpus', memory: 'memory', pids: 'pids' })),
   reservations: optional(
     struct(
       {
-        cpus: text,
-        memory: size,
+        ...fieldShapes('reservations'),
         generic_resources: listOf(struct({ discrete_resource_spec: optional(struct({ kind: text, value: integer })) })),
       },
       { cpus: 'cpus', memory: 'memory' },
@@ -116,20 +99,10 @@ const resources = struct({
   ),
 });
 
-export const restartPolicy = optional(
-  struct({
-    condition: text,
-    delay: optional(time),
-    max_attempts: count,
-    window: optional(time),
-  }),
-);
+export const restartPolicy = optional(struct(fieldShapes('restart')));
 
-export const placement = struct({
-  constraints: listOf(text),
-  preferences: listOf(struct({ spread: text })),
-  max_replicas_per_node: unsigned,
-});
+const { constraints, ...otherPlacement } = fieldShapes('placement');
+export const placement = struct({ constraints, preferences: listOf(struct({ spread: text })), ...otherPlacement });
 
 const deploy = struct({
   mode: text,
@@ -140,7 +113,7 @@ const deploy = struct({
   resources,
   restart_policy: restartPolicy,
   placement,
-  endpoint_mode: text,
+  ...fieldShapes('endpoint'),
 });
 
 const networkAttachment = optional(
@@ -174,8 +147,18 @@ export const ulimit: Shape<Infer<typeof pair> | null> = {
   merge: (first, second) => second ?? first,
 };
 
+const containerKeys = fieldShapes('container');
+
+/** Adds each key that `own` lacks at its alphabetical place, which is where Docker prints it. */
+function interleaved<Own extends object, Added extends object>(added: Added, own: Own): Own & Added {
+  const entries = Object.entries(own);
+  for (const entry of Object.entries(added).filter(([key]) => !(key in own)))
+    entries.splice(entries.findLastIndex(([key]) => key < entry[0]) + 1, 0, entry);
+  return Object.fromEntries(entries) as Own & Added;
+}
+
 export const serviceShape = struct(
-  {
+  interleaved(containerKeys, {
     build,
     cap_add: listOf(text),
     cap_drop: listOf(text),
@@ -197,12 +180,10 @@ export const serviceShape = struct(
     expose: transformed(listOf(text), texts),
     external_links: listOf(text),
     extra_hosts: hostList,
-    hostname: text,
+    hostname: containerKeys.hostname,
     healthcheck: optional(healthcheck),
     image: text,
-    init: optional(bool),
     ipc: text,
-    isolation: text,
     labels,
     links: listOf(text),
     logging: merging(optional(struct({ driver: text, options })), mergeLogging),
@@ -214,23 +195,17 @@ export const serviceShape = struct(
       mergeByKey(first, second, ({ published }) => published),
     ),
     privileged: bool,
-    read_only: bool,
     restart: text,
     secrets: fileReferences,
     security_opt: listOf(text),
     shm_size: text,
     stdin_open: bool,
-    stop_grace_period: optional(time),
-    stop_signal: text,
     sysctls: labels,
     tmpfs: textList,
-    tty: bool,
     ulimits: mapOf(ulimit, ulimit.merge),
-    user: text,
     userns_mode: text,
     volumes: merging(listOf(mount), (first, second) => mergeByKey(first, second, ({ target }) => target)),
-    working_dir: text,
-  },
+  }),
   {
     dns: 'DNS',
     domainname: 'domainname',
@@ -313,7 +288,6 @@ export type FileReferenceConfig = Infer<typeof fileReference>;
 export type MountConfig = Infer<typeof mount>;
 export type DeployConfig = Infer<typeof deploy>;
 export type HealthcheckConfig = Infer<typeof healthcheck>;
-export type UpdateConfig = Infer<typeof updateConfig>;
 
 export const stackShape = struct({
   version: text,

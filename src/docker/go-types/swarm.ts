@@ -189,7 +189,13 @@ const privileges = struct('swarm.Privileges', {
   NoNewPrivileges: goBool,
 });
 
-const containerSpec = struct('swarm.ContainerSpec', {
+export const dnsConfig = struct('swarm.DNSConfig', {
+  Nameservers: omit(strings),
+  Search: omit(strings),
+  Options: omit(strings),
+});
+
+export const containerSpec = struct('swarm.ContainerSpec', {
   Image: omit(goString),
   Labels: omit(stringMap),
   Command: omit(strings),
@@ -209,9 +215,7 @@ const containerSpec = struct('swarm.ContainerSpec', {
   StopGracePeriod: optional(goDuration),
   Healthcheck: optional(healthConfig),
   Hosts: omit(strings),
-  DNSConfig: optional(
-    struct('swarm.DNSConfig', { Nameservers: omit(strings), Search: omit(strings), Options: omit(strings) }),
-  ),
+  DNSConfig: optional(dnsConfig),
   Secrets: omit(
     sliceOf(
       pointerTo(
@@ -249,6 +253,26 @@ const networkAttachmentConfig = struct('swarm.NetworkAttachmentConfig', {
   DriverOpts: omit(stringMap),
 });
 
+export const restartPolicy = struct('swarm.RestartPolicy', {
+  Condition: omit(stringType<'none' | 'on-failure' | 'any'>('swarm.RestartPolicyCondition')),
+  Delay: optional(goDuration),
+  MaxAttempts: optional(goUint64),
+  Window: optional(goDuration),
+});
+
+export const placement = struct('swarm.Placement', {
+  Constraints: omit(strings),
+  Preferences: omit(
+    sliceOf(
+      struct('swarm.PlacementPreference', {
+        Spread: pointerTo(struct('swarm.SpreadOver', { SpreadDescriptor: goString })),
+      }),
+    ),
+  ),
+  MaxReplicas: omit(goUint64),
+  Platforms: omit(sliceOf(platform)),
+});
+
 const taskSpec = struct('swarm.TaskSpec', {
   ContainerSpec: optional(containerSpec),
   PluginSpec: optional(goInterface),
@@ -261,28 +285,8 @@ const taskSpec = struct('swarm.TaskSpec', {
       Reservations: optional(resources),
     }),
   ),
-  RestartPolicy: optional(
-    struct('swarm.RestartPolicy', {
-      Condition: omit(stringType<'none' | 'on-failure' | 'any'>('swarm.RestartPolicyCondition')),
-      Delay: optional(goDuration),
-      MaxAttempts: optional(goUint64),
-      Window: optional(goDuration),
-    }),
-  ),
-  Placement: optional(
-    struct('swarm.Placement', {
-      Constraints: omit(strings),
-      Preferences: omit(
-        sliceOf(
-          struct('swarm.PlacementPreference', {
-            Spread: pointerTo(struct('swarm.SpreadOver', { SpreadDescriptor: goString })),
-          }),
-        ),
-      ),
-      MaxReplicas: omit(goUint64),
-      Platforms: omit(sliceOf(platform)),
-    }),
-  ),
+  RestartPolicy: optional(restartPolicy),
+  Placement: optional(placement),
   Networks: omit(sliceOf(networkAttachmentConfig)),
   LogDriver: optional(driver),
   /** Changes whenever `service update --force` is given. */
@@ -290,7 +294,7 @@ const taskSpec = struct('swarm.TaskSpec', {
   Runtime: omit(stringType('swarm.RuntimeType')),
 });
 
-const updateConfig = struct('swarm.UpdateConfig', {
+export const updateConfig = struct('swarm.UpdateConfig', {
   /** Tasks at once; 0 = all. */
   Parallelism: goUint64,
   Delay: omit(goDuration),

@@ -3,8 +3,10 @@
  * Vocabulary and shapes: `swarmkit: api/specs.proto`, `api/objects.proto`, `api/types.proto`. Objects are immutable: a
  * change creates a new object, and the old one stays valid. Times and durations are virtual microseconds.
  */
+
 import type { UpdateStateName } from '../../protocol/event-payloads.ts';
 import type { Micros } from '../../protocol/events.ts';
+import type { StoredFields } from './stored-fields.ts';
 
 /**
  * Task states with SwarmKit's order and numbers. A task's state only moves forward. `swarmkit: api/types.proto
@@ -147,13 +149,8 @@ export interface Mount {
   readonly options: Readonly<Record<string, unknown>>;
 }
 
-export interface HealthConfig {
+export interface HealthConfig extends StoredFields<'health'> {
   readonly test: readonly string[];
-  readonly interval: Micros;
-  readonly timeout: Micros;
-  readonly startPeriod: Micros;
-  readonly startInterval: Micros;
-  readonly retries: number;
 }
 
 export interface FileReference {
@@ -168,24 +165,15 @@ export interface FileReference {
   readonly isNoFile?: boolean;
 }
 
-export interface ContainerSpec {
+export interface ContainerSpec extends StoredFields<'container'> {
   /** With digest when it was resolved: `nginx:1.26@sha256:...`. */
   readonly image: string;
   readonly labels: Labels;
   readonly command: readonly string[];
   readonly args: readonly string[];
-  readonly hostname: string;
   readonly env: readonly string[];
-  readonly dir: string;
-  readonly user: string;
-  readonly groups: readonly string[];
-  readonly tty: boolean;
   readonly openStdin: boolean;
-  readonly readOnly: boolean;
   readonly init: boolean | null;
-  readonly stopSignal: string;
-  /** Null: docker's 10 s. */
-  readonly stopGracePeriod: Micros | null;
   readonly health: HealthConfig | null;
   readonly hosts: readonly string[];
   readonly mounts: readonly Mount[];
@@ -200,21 +188,16 @@ export interface ContainerSpec {
 
 export type RestartCondition = 'none' | 'on-failure' | 'any';
 
-export interface RestartPolicy {
+export interface RestartPolicy extends StoredFields<'restart'> {
   readonly condition: RestartCondition;
   readonly delay: Micros;
-  /** 0: no limit. */
-  readonly maxAttempts: number;
   /** 0: unbounded. */
   readonly window: Micros;
 }
 
-export interface Placement {
-  readonly constraints: readonly string[];
+export interface Placement extends StoredFields<'placement'> {
   /** Descriptors such as `node.labels.zone`, in order of the tree's levels. */
   readonly preferences: readonly string[];
-  /** 0: no limit. */
-  readonly maxReplicas: number;
   readonly platforms: readonly { readonly architecture: string; readonly os: string }[];
 }
 
@@ -253,12 +236,9 @@ export type ServiceMode =
   | { readonly kind: 'replicated-job'; readonly maxConcurrent: number; readonly totalCompletions: number }
   | { readonly kind: 'global-job' };
 
-export interface UpdateConfig {
-  readonly parallelism: number;
-  readonly delay: Micros;
+export interface UpdateConfig extends StoredFields<'update'> {
   readonly monitor: Micros;
   readonly failureAction: 'pause' | 'continue' | 'rollback';
-  readonly maxFailureRatio: number;
   readonly order: 'stop-first' | 'start-first';
 }
 

@@ -2,8 +2,10 @@
  * Writes the docker commands that recreate a swarm, on real hosts or in the simulator. Flags that would only repeat
  * Docker's defaults are left out.
  */
+
 import { t } from '@lingui/core/macro';
 import type * as api from '../../docker/engine-api.ts';
+import { type FieldGroup, type FieldGroups, fieldsOf } from '../../docker/service-fields.ts';
 import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../lib/base64.ts';
 import { isIpv4, isPrefixedAddress } from '../../lib/subnets.ts';
 
@@ -94,8 +96,14 @@ function flag(name: string, values: Value | readonly Value[], usual: Value = 0):
   return given.map((value) => (value === true ? `--${name}` : `--${name} ${quoted(String(value))}`));
 }
 
-function durationFlag(name: string, nanoseconds: number | undefined, usual = 0): string[] {
-  return typeof nanoseconds === 'number' && nanoseconds !== usual ? flag(name, duration(nanoseconds)) : [];
+/** Writes the flags of a group's regular fields. A value that its flag does not offer is left out. */
+function fieldFlags<Group extends FieldGroup>(group: Group, json: FieldGroups[Group] | undefined): string[] {
+  return fieldsOf(group).flatMap(([field, { flag: name, kind, values, usual, unset = usual ?? 0 }]) => {
+    const value = (json as Record<string, Value | string[]> | undefined)?.[field];
+    if (value === unset || (values && !values.includes(String(value)))) return [];
+    if (kind === 'duration') return typeof value === 'number' ? flag(name, duration(value)) : [];
+    return flag(name, kind === 'cpus' ? Number(value ?? 0) / 1e9 : value, unset);
+  });
 }
 
 const pairs = (labels: api.Labels | undefined): string[] => Object.entries(labels ?? {}).map((pair) => pair.join('='));
@@ -132,24 +140,18 @@ function serviceCommand(spec: api.ServiceSpec, networks: readonly api.Network[])
     'docker service create -d',
     ...flag('name', spec.Name),
     ...modeFlags(spec.Mode),
-    ...flag('endpoint-mode', spec.EndpointSpec?.Mode, 'vip'),
+    ...fieldFlags('endpoint', spec.EndpointSpec),
     ...flag('publish', spec.EndpointSpec?.Ports?.map(portText)),
     ...flag('network', attachments),
     ...flag('label', pairs(spec.Labels)),
     ...containerFlags(container ?? {}),
-    ...flag('constraint', Placement?.Constraints),
+    ...fieldFlags('placement', Placement),
     ...flag('placement-pref', spreads),
-    ...flag('replicas-max-per-node', Placement?.MaxReplicas),
-    ...flag('limit-cpu', (Resources?.Limits?.NanoCPUs ?? 0) / 1e9),
-    ...flag('limit-memory', Resources?.Limits?.MemoryBytes),
-    ...flag('reserve-cpu', (Resources?.Reservations?.NanoCPUs ?? 0) / 1e9),
-    ...flag('reserve-memory', Resources?.Reservations?.MemoryBytes),
-    ...flag('restart-condition', restart?.Condition, 'any'),
-    ...durationFlag('restart-delay', restart?.Delay, 5e9),
-    ...flag('restart-max-attempts', restart?.MaxAttempts),
-    ...durationFlag('restart-window', restart?.Window),
-    ...updateFlags(spec.UpdateConfig ?? {}, 'update'),
-    ...updateFlags(spec.RollbackConfig ?? {}, 'rollback'),
+    ...fieldFlags('limits', Resources?.Limits),
+    ...fieldFlags('reservations', Resources?.Reservations),
+    ...fieldFlags('restart', restart),
+    ...fieldFlags('update', spec.UpdateConfig),
+    ...fieldFlags('rollback', spec.RollbackConfig),
     quoted(container?.Image?.replace(/@sha256:[0-9a-f]{64}$/, '') || 'nginx'),
     ...(container?.Args ?? []).map(quoted),
   ].join(' ');
@@ -187,26 +189,17 @@ function containerFlags(container: api.ContainerSpec): string[] {
   return [
     ...flag('container-label', pairs(container.Labels)),
     ...flag('env', container.Env),
-    ...flag('hostname', container.Hostname),
-    ...flag('user', container.User),
-    ...flag('workdir', container.Dir),
+    ...fieldFlags('container', container),
+    ...fieldFlags('dns', container.DNSConfig),
     // Compose and `--entrypoint` both set what runs first.
     ...flag('entrypoint', container.Command?.filter(Boolean).map(quoted).join(' ')),
     ...flag('mount', container.Mounts?.map(mountText)),
     ...flag('secret', container.Secrets?.map(fileText)),
     ...flag('config', container.Configs?.map(fileText)),
-    ...flag('read-only', container.ReadOnly),
-    ...flag('tty', container.TTY),
-    ...flag('init', container.Init),
-    ...durationFlag('stop-grace-period', container.StopGracePeriod, 10e9),
-    ...flag('stop-signal', container.StopSignal),
     ...flag('no-healthcheck', form === 'NONE'),
     ...flag('health-cmd', form === 'CMD-SHELL' && test.join(' ')),
     ...flag('health-cmd', form === 'CMD' && test.map(quoted).join(' ')),
-    ...durationFlag('health-interval', health.Interval),
-    ...durationFlag('health-timeout', health.Timeout),
-    ...durationFlag('health-start-period', health.StartPeriod),
-    ...flag('health-retries', health.Retries),
+    ...fieldFlags('health', health),
   ];
 }
 
@@ -220,18 +213,6 @@ function fileText(reference: api.SecretReference | api.ConfigReference): string 
   const name = 'SecretName' in reference ? reference.SecretName : reference.ConfigName;
   const target = reference.File?.Name;
   return name && target && target !== name ? `source=${name},target=${target}` : name;
-}
-
-function updateFlags(config: Partial<api.UpdateConfig>, kind: 'update' | 'rollback'): string[] {
-  return [
-    ...flag(`${kind}-parallelism`, config.Parallelism, 1),
-    ...durationFlag(`${kind}-delay`, config.Delay),
-    // A rollback cannot be rolled back.
-    ...flag(`${kind}-failure-action`, config.FailureAction !== kind && config.FailureAction, 'pause'),
-    ...durationFlag(`${kind}-monitor`, config.Monitor, 5e9),
-    ...flag(`${kind}-max-failure-ratio`, config.MaxFailureRatio),
-    ...flag(`${kind}-order`, config.Order, 'stop-first'),
-  ];
 }
 
 /** Formats nanoseconds as a Go duration. */

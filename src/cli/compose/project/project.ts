@@ -6,6 +6,7 @@
 
 import { type ParseResult, parsed } from '../../flags/flag.ts';
 import { parsePortBindings } from '../../opts/port-binding.ts';
+import { count, size, time } from '../field-keys.ts';
 import { mergeByKey, mergeLogging, replaceByLatest } from '../merge.ts';
 import {
   alwaysPrinted,
@@ -27,7 +28,6 @@ import {
 } from '../shape.ts';
 import {
   command,
-  count,
   environment,
   externalStruct,
   fileReferences,
@@ -37,9 +37,7 @@ import {
   options,
   placement,
   restartPolicy,
-  size,
   textList,
-  time,
   ulimit,
   updateConfig,
 } from '../stack-file.ts';

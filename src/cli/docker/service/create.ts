@@ -1,7 +1,7 @@
 /** `docker service create`. Source: `cli: cli/command/service/create.go`. */
 
 import type { ServiceSpec } from '../../../docker/engine-api.ts';
-import { privilegesWith } from '../../spec/spec-parts.ts';
+import { privilegesWith } from '../../spec/privileges.ts';
 import { orFail } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { waitOnService } from '../progress/service-progress.ts';

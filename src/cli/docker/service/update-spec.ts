@@ -6,14 +6,14 @@
 
 import type {
   ContainerSpec,
-  DnsConfig,
   GenericResource,
-  HealthConfig,
   Mount,
   PortConfig,
   ServiceSpec,
   TaskSpec,
 } from '../../../docker/engine-api.ts';
+import { encode } from '../../../docker/go-types/encode.ts';
+import { dnsConfig, healthConfig, placement } from '../../../docker/go-types/swarm.ts';
 import type { Process } from '../../../shell/process.ts';
 import type { ParsedFlags } from '../../flags/flag-set.ts';
 import { updatedCapabilities } from '../../opts/capability.ts';
@@ -24,9 +24,9 @@ import { sortedRecord, toRecord, withInheritedValue } from '../../opts/key-value
 import { withAbsoluteSource } from '../../opts/mount.ts';
 import { portKey } from '../../opts/port.ts';
 import { withoutEmpty } from '../../spec/omit-empty.ts';
-import { sentHealthConfig } from '../../spec/spec-parts.ts';
 import { CommandFailure, orFail } from '../client.ts';
-import { logDriverOf, restartPolicyOf, updateConfigOf } from './create-spec.ts';
+import { logDriverOf, restartPolicyOf, setsAny, updateConfigOf } from './create-spec.ts';
+import { updatedFields } from './field-flags.ts';
 import { updateOnly as only, shared } from './service-flags.ts';
 
 /** Applies all flags that need no daemon. Throws `CommandFailure` for the first error. */
@@ -58,7 +58,7 @@ class SpecUpdate {
     this.#replicas();
     this.#updateAndRollback();
     this.#endpoint();
-    this.#groupsDnsAndHosts();
+    this.#dnsAndHosts();
     if (this.#flags.get(shared.logDriver) !== '') this.#task.LogDriver = logDriverOf(this.#flags);
     if (this.#flags.get(only.force)) this.#task.ForceUpdate = (this.#task.ForceUpdate ?? 0) + 1;
     this.#health();
@@ -97,16 +97,7 @@ class SpecUpdate {
     if (this.#changed(only.args)) container.Args = flags.get(only.args);
     if (this.#changed(shared.entrypoint)) container.Command = flags.get(shared.entrypoint);
     container.Env = this.#environment(container.Env ?? []);
-    if (this.#changed(shared.workdir)) container.Dir = flags.get(shared.workdir);
-    if (this.#changed(shared.user)) container.User = flags.get(shared.user);
-    if (this.#changed(shared.hostname)) container.Hostname = flags.get(shared.hostname);
-    if (this.#changed(shared.init)) container.Init = flags.get(shared.init);
-    if (this.#changed(shared.isolation)) container.Isolation = flags.get(shared.isolation);
-    if (this.#changed(shared.oomScoreAdj)) container.OomScoreAdj = flags.get(shared.oomScoreAdj);
-    if (this.#changed(shared.stopGracePeriod)) container.StopGracePeriod = flags.get(shared.stopGracePeriod) ?? 0;
-    if (this.#changed(shared.tty)) container.TTY = flags.get(shared.tty);
-    if (this.#changed(shared.readOnly)) container.ReadOnly = flags.get(shared.readOnly);
-    if (this.#changed(shared.stopSignal)) container.StopSignal = flags.get(shared.stopSignal);
+    Object.assign(container, updatedFields('container', flags, container));
     const removedSysctls = Object.keys(toRecord(flags.get(only.sysctlRm)));
     container.Sysctls = mergedRecord(container.Sysctls, removedSysctls, flags.get(only.sysctlAdd));
     container.Ulimits = this.#ulimits(container.Ulimits ?? []);
@@ -146,21 +137,13 @@ class SpecUpdate {
   }
 
   #limits(): void {
-    const { limitCpu, limitMemory, limitPids, reserveCpu, reserveMemory } = shared;
-    const flags = this.#flags;
-    if (!this.#changed(limitCpu, limitMemory, limitPids, reserveCpu, reserveMemory)) return;
-    const resources = {
-      Limits: { ...this.#task.Resources?.Limits },
-      Reservations: { ...this.#task.Resources?.Reservations },
-    };
-    if (this.#changed(limitCpu)) resources.Limits.NanoCPUs = flags.get(limitCpu);
-    if (this.#changed(limitMemory)) resources.Limits.MemoryBytes = flags.get(limitMemory);
-    if (this.#changed(limitPids)) resources.Limits.Pids = flags.get(limitPids);
-    if (this.#changed(reserveCpu)) resources.Reservations.NanoCPUs = flags.get(reserveCpu);
-    if (this.#changed(reserveMemory)) resources.Reservations.MemoryBytes = flags.get(reserveMemory);
+    const { Limits, Reservations } = this.#task.Resources ?? {};
+    const limits = updatedFields('limits', this.#flags, Limits);
+    const reservations = updatedFields('reservations', this.#flags, Reservations);
+    if (!setsAny(limits) && !setsAny(reservations)) return;
     this.#task.Resources = {
-      Limits: withoutEmpty(resources.Limits),
-      Reservations: withoutEmpty(resources.Reservations),
+      Limits: withoutEmpty({ ...Limits, ...limits }),
+      Reservations: withoutEmpty({ ...Reservations, ...reservations }),
     };
   }
 
@@ -180,28 +163,16 @@ class SpecUpdate {
   }
 
   #restartAndPlacement(): void {
-    const restart = restartPolicyOf(this.#flags, this.#task.RestartPolicy);
+    const { RestartPolicy, Placement } = this.#task;
+    const restart = restartPolicyOf(updatedFields('restart', this.#flags, RestartPolicy), RestartPolicy);
     if (restart) this.#task.RestartPolicy = restart;
-    const placement = { ...this.#task.Placement };
-    if (this.#changed(only.constraintAdd, only.constraintRm)) {
-      const removed = this.#flags.get(only.constraintRm);
-      const constraints = [...(placement.Constraints ?? []), ...this.#flags.get(only.constraintAdd)];
-      placement.Constraints = constraints.filter((constraint) => !removed.includes(constraint)).sort();
-    }
+    const fields = updatedFields('placement', this.#flags, Placement);
     if (this.#changed(only.placementPrefAdd, only.placementPrefRm)) {
       const removed = this.#flags.get(only.placementPrefRm).map(({ Spread }) => Spread?.SpreadDescriptor);
-      const kept = (placement.Preferences ?? []).filter(({ Spread }) => !removed.includes(Spread?.SpreadDescriptor));
-      placement.Preferences = [...kept, ...this.#flags.get(only.placementPrefAdd)];
+      const kept = (Placement?.Preferences ?? []).filter(({ Spread }) => !removed.includes(Spread?.SpreadDescriptor));
+      fields.Preferences = [...kept, ...this.#flags.get(only.placementPrefAdd)];
     }
-    if (this.#changed(shared.maxReplicas)) placement.MaxReplicas = this.#flags.get(shared.maxReplicas);
-    const isTouched = this.#changed(
-      only.constraintAdd,
-      only.constraintRm,
-      only.placementPrefAdd,
-      only.placementPrefRm,
-      shared.maxReplicas,
-    );
-    if (isTouched) this.#task.Placement = withoutEmpty(placement);
+    if (setsAny(fields)) this.#task.Placement = encode(placement, Placement, fields);
   }
 
   #replicas(): void {
@@ -211,78 +182,50 @@ class SpecUpdate {
   }
 
   #updateAndRollback(): void {
-    const update = updateConfigOf(this.#flags, 'update', this.spec.UpdateConfig);
+    const { UpdateConfig, RollbackConfig } = this.spec;
+    const update = updateConfigOf('update', updatedFields('update', this.#flags, UpdateConfig), UpdateConfig);
     if (update) this.spec.UpdateConfig = update;
-    const rollback = updateConfigOf(this.#flags, 'rollback', this.spec.RollbackConfig);
+    const rollback = updateConfigOf('rollback', updatedFields('rollback', this.#flags, RollbackConfig), RollbackConfig);
     if (rollback) this.spec.RollbackConfig = rollback;
   }
 
   #endpoint(): void {
-    const endpoint = { ...this.spec.EndpointSpec };
-    if (this.#changed(shared.endpointMode)) {
-      endpoint.Mode = this.#flags.get(shared.endpointMode) as 'vip' | 'dnsrr';
-    }
-    if (this.#changed(only.publishAdd, only.publishRm)) {
-      endpoint.Ports = changedPorts(
-        endpoint.Ports ?? [],
-        this.#flags.get(only.publishRm),
-        this.#flags.get(only.publishAdd),
-      );
-    }
-    if (this.#changed(shared.endpointMode, only.publishAdd, only.publishRm)) {
-      this.spec.EndpointSpec = withoutEmpty(endpoint);
-    }
+    const flags = this.#flags;
+    const before = this.spec.EndpointSpec;
+    const fields = updatedFields('endpoint', flags, before);
+    if (this.#changed(only.publishAdd, only.publishRm))
+      fields.Ports = changedPorts(before?.Ports ?? [], flags.get(only.publishRm), flags.get(only.publishAdd));
+    if (setsAny(fields)) this.spec.EndpointSpec = withoutEmpty({ ...before, ...fields });
   }
 
-  #groupsDnsAndHosts(): void {
+  #dnsAndHosts(): void {
     const flags = this.#flags;
     const container = this.#containerSpec;
-    if (this.#changed(only.groupAdd, only.groupRm)) {
-      const removed = flags.get(only.groupRm);
-      const groups = [...(container.Groups ?? []), ...flags.get(only.groupAdd)];
-      container.Groups = groups.filter((group) => !removed.includes(group)).sort();
+    const dns = updatedFields('dns', flags, container.DNSConfig);
+    if (setsAny(dns)) {
+      // A change to one of the lists sorts them all, and removes their duplicates.
+      const lists = Object.entries({ ...container.DNSConfig, ...dns });
+      const sets = lists.map(([name, entries]) => [name, [...new Set(entries)].sort()]);
+      container.DNSConfig = encode(dnsConfig, Object.fromEntries(sets));
     }
-    const dns = [only.dnsAdd, only.dnsRm, only.dnsOptionAdd, only.dnsOptionRm, only.dnsSearchAdd, only.dnsSearchRm];
-    if (this.#changed(...dns)) container.DNSConfig = this.#dns(container.DNSConfig ?? {});
     if (this.#changed(only.hostAdd, only.hostRm)) {
       container.Hosts = changedHosts(container.Hosts ?? [], flags.get(only.hostRm), flags.get(only.hostAdd));
     }
   }
 
-  #dns(before: DnsConfig): DnsConfig {
-    const flags = this.#flags;
-    return withoutEmpty({
-      Nameservers: mergedList(before.Nameservers, flags.get(only.dnsRm), flags.get(only.dnsAdd)),
-      Search: mergedList(before.Search, flags.get(only.dnsSearchRm), flags.get(only.dnsSearchAdd)),
-      Options: mergedList(before.Options, flags.get(only.dnsOptionRm), flags.get(only.dnsOptionAdd)),
-    });
-  }
-
   #health(): void {
-    const { healthCmd, healthInterval, healthRetries, healthTimeout, healthStartPeriod, noHealthcheck } = shared;
-    const settings = [healthCmd, healthInterval, healthRetries, healthTimeout, healthStartPeriod];
-    if (!this.#changed(noHealthcheck, ...settings)) return;
-    const container = this.#containerSpec;
-    if (this.#flags.get(noHealthcheck)) {
-      if (this.#changed(...settings)) throw new CommandFailure('--no-healthcheck conflicts with --health-* options');
-      container.Healthcheck = { Test: ['NONE'] };
-      return;
-    }
-    container.Healthcheck = sentHealthConfig(this.#healthSettings({ ...container.Healthcheck }));
-  }
-
-  #healthSettings(health: HealthConfig): HealthConfig {
-    const { healthCmd, healthInterval, healthRetries, healthTimeout, healthStartPeriod } = shared;
     const flags = this.#flags;
-    if (health.Test?.[0] === 'NONE') health.Test = undefined;
-    if (this.#changed(healthInterval)) health.Interval = flags.get(healthInterval) ?? 0;
-    if (this.#changed(healthTimeout)) health.Timeout = flags.get(healthTimeout) ?? 0;
-    if (this.#changed(healthStartPeriod)) health.StartPeriod = flags.get(healthStartPeriod) ?? 0;
-    if (this.#changed(healthRetries)) health.Retries = flags.get(healthRetries);
-    if (this.#changed(healthCmd)) {
-      health.Test = flags.get(healthCmd) === '' ? undefined : ['CMD-SHELL', flags.get(healthCmd)];
+    const container = this.#containerSpec;
+    const before = container.Healthcheck;
+    const fields = updatedFields('health', flags, before);
+    const command = flags.get(shared.healthCmd);
+    if (this.#changed(shared.healthCmd)) fields.Test = command === '' ? [] : ['CMD-SHELL', command];
+    if (flags.get(shared.noHealthcheck)) {
+      if (setsAny(fields)) throw new CommandFailure('--no-healthcheck conflicts with --health-* options');
+      container.Healthcheck = { Test: ['NONE'] };
+    } else if (setsAny(fields) || this.#changed(shared.noHealthcheck)) {
+      container.Healthcheck = encode(healthConfig, before, before?.Test?.[0] === 'NONE' ? { Test: [] } : {}, fields);
     }
-    return health;
   }
 
   #capabilities(): void {
@@ -303,12 +246,6 @@ function mergedRecord(
 ): Record<string, string> {
   const kept = Object.entries(before ?? {}).filter(([key]) => !removed.includes(key));
   return sortedRecord(new Map([...kept, ...Object.entries(toRecord(added))]));
-}
-
-/** Applies additions, then removals, and returns a sorted list without duplicates. */
-function mergedList(before: string[] | undefined, removed: readonly string[], added: readonly string[]): string[] {
-  const all = new Set([...(before ?? []), ...added]);
-  return [...all].filter((entry) => !removed.includes(entry)).sort();
 }
 
 /** A port is removed by target, protocol and mode, regardless of its published port. */

@@ -10,8 +10,10 @@ import type {
   Service,
   ServiceSpec,
 } from '../../../docker/engine-api.ts';
+import { encode } from '../../../docker/go-types/encode.ts';
+import { containerSpec } from '../../../docker/go-types/swarm.ts';
 import { isNoCredentialSpec } from '../../opts/credential-spec.ts';
-import { privilegesWith, sentContainerSpec } from '../../spec/spec-parts.ts';
+import { privilegesWith } from '../../spec/privileges.ts';
 import { CommandFailure, checkName, orFail } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeServices } from '../completion.ts';
@@ -62,7 +64,7 @@ async function changedSpec(context: CommandContext, before: ServiceSpec): Promis
   const attached = networks.length === 0 ? {} : { Networks: networks };
   return {
     ...spec,
-    TaskTemplate: { ...task, ...attached, ContainerSpec: sentContainerSpec(container) },
+    TaskTemplate: { ...task, ...attached, ContainerSpec: encode(containerSpec, container) },
   };
 }
 

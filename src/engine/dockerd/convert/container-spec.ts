@@ -4,10 +4,13 @@
  */
 
 import type * as api from '../../../docker/engine-api.ts';
+import { encode } from '../../../docker/go-types/encode.ts';
+import { containerSpec, healthConfig } from '../../../docker/go-types/swarm.ts';
 import type { ContainerSpec, FileReference, HealthConfig, Mount } from '../../store/objects.ts';
 import { invalidParameter } from '../errors.ts';
 import { filled, list, sortedMap, struct } from '../go-json.ts';
-import { fromNanos, nanos } from './time.ts';
+import { fieldsFrom, fieldsJson } from './fields.ts';
+import { nanos } from './time.ts';
 
 /** Fields that the engine stores in Docker's spelling without interpreting them. */
 const CARRIED = [
@@ -45,17 +48,10 @@ export function containerSpecFrom(given: api.ContainerSpec): ContainerSpec {
     labels: { ...given.Labels },
     command: [...(given.Command ?? [])],
     args: [...(given.Args ?? [])],
-    hostname: given.Hostname ?? '',
+    ...fieldsFrom('container', given),
     env: [...(given.Env ?? [])],
-    dir: given.Dir ?? '',
-    user: given.User ?? '',
-    groups: [...(given.Groups ?? [])],
-    tty: given.TTY ?? false,
     openStdin: given.OpenStdin ?? false,
-    readOnly: given.ReadOnly ?? false,
     init: given.Init ?? null,
-    stopSignal: given.StopSignal ?? '',
-    stopGracePeriod: typeof given.StopGracePeriod === 'number' ? fromNanos(given.StopGracePeriod) : null,
     health: given.Healthcheck ? healthFrom(given.Healthcheck) : null,
     hosts: [...(given.Hosts ?? [])],
     mounts: (given.Mounts ?? []).map(mountFrom),
@@ -86,14 +82,7 @@ function carriedFrom(given: api.ContainerSpec): Record<string, unknown> {
 }
 
 export function healthFrom(given: api.HealthConfig): HealthConfig {
-  return {
-    test: [...(given.Test ?? [])],
-    interval: fromNanos(given.Interval ?? 0),
-    timeout: fromNanos(given.Timeout ?? 0),
-    startPeriod: fromNanos(given.StartPeriod ?? 0),
-    startInterval: fromNanos(given.StartInterval ?? 0),
-    retries: given.Retries ?? 0,
-  };
+  return { test: [...(given.Test ?? [])], ...fieldsFrom('health', given) };
 }
 
 function mountFrom(given: api.Mount): Mount {
@@ -127,49 +116,29 @@ function fileFrom(id: string, name: string, file: api.FileTarget | undefined): F
 
 /** `defaults` fills in unset fields, as `?insertDefaults=true` requests. */
 export function containerSpecJson(spec: ContainerSpec, defaults?: { stopGracePeriod: number }): api.ContainerSpec {
-  const { carried } = spec;
+  const carried: api.ContainerSpec = spec.carried;
   const grace = spec.stopGracePeriod ?? defaults?.stopGracePeriod;
-  return struct({
-    Image: filled(spec.image),
-    Labels: filled(sortedMap(spec.labels)),
-    Command: filled(list(spec.command)),
-    Args: filled(list(spec.args)),
-    Hostname: filled(spec.hostname),
-    Env: filled(list(spec.env)),
-    Dir: filled(spec.dir),
-    User: filled(spec.user),
-    Groups: filled(list(spec.groups)),
-    Privileges: carried.Privileges,
+  return encode(containerSpec, carried, fieldsJson('container', spec), {
+    Image: spec.image,
+    Labels: sortedMap(spec.labels),
+    Command: list(spec.command),
+    Args: list(spec.args),
+    Env: list(spec.env),
     Init: spec.init ?? undefined,
-    StopSignal: filled(spec.stopSignal),
-    TTY: filled(spec.tty),
-    OpenStdin: filled(spec.openStdin),
-    ReadOnly: filled(spec.readOnly),
-    Mounts: filled(spec.mounts.map(mountJson)),
+    OpenStdin: spec.openStdin,
+    Mounts: spec.mounts.map(mountJson),
     StopGracePeriod: grace === undefined ? undefined : nanos(grace),
     Healthcheck: spec.health ? healthJson(spec.health) : undefined,
-    Hosts: filled(list(spec.hosts)),
+    Hosts: list(spec.hosts),
     DNSConfig: carried.DNSConfig ?? (defaults ? {} : undefined),
-    Secrets: filled(spec.secrets.map((file) => ({ File: targetJson(file), SecretID: file.id, SecretName: file.name }))),
-    Configs: filled(spec.configs.map(configReferenceJson)),
-    Isolation: filled(spec.isolation),
-    Sysctls: filled(carried.Sysctls),
-    CapabilityAdd: filled(carried.CapabilityAdd),
-    CapabilityDrop: filled(carried.CapabilityDrop),
-    Ulimits: filled(carried.Ulimits),
-    OomScoreAdj: filled(carried.OomScoreAdj),
-  }) as api.ContainerSpec;
+    Secrets: spec.secrets.map((file) => ({ File: targetJson(file), SecretID: file.id, SecretName: file.name })),
+    Configs: spec.configs.map(configReferenceJson),
+    Isolation: spec.isolation,
+  });
 }
 
 export function healthJson(health: HealthConfig): api.HealthConfig {
-  return struct({
-    Test: filled(list(health.test)),
-    Interval: filled(nanos(health.interval)),
-    Timeout: filled(nanos(health.timeout)),
-    StartPeriod: filled(nanos(health.startPeriod)),
-    StartInterval: filled(nanos(health.startInterval)),
-    Retries: filled(health.retries),
-  });
+  return encode(healthConfig, fieldsJson('health', health), { Test: list(health.test) });
 }
 
 function mountJson(mount: Mount): api.Mount {

@@ -21,6 +21,7 @@ import type {
 } from '../../store/objects.ts';
 import { invalidParameter } from '../errors.ts';
 import { containerSpecFrom } from './container-spec.ts';
+import { fieldsFrom } from './fields.ts';
 import { genericFrom } from './node.ts';
 import { fromNanos } from './time.ts';
 
@@ -104,7 +105,7 @@ function restartFrom(given: api.RestartPolicy | undefined | null): RestartPolicy
   return {
     condition,
     delay: given.Delay === undefined || given.Delay === null ? DEFAULT_RESTART.delay : fromNanos(given.Delay),
-    maxAttempts: given.MaxAttempts ?? 0,
+    ...fieldsFrom('restart', given),
     window: fromNanos(given.Window ?? 0),
   };
 }
@@ -112,9 +113,8 @@ function restartFrom(given: api.RestartPolicy | undefined | null): RestartPolicy
 function placementFrom(given: api.Placement | undefined | null): Placement {
   if (!given) return NO_PLACEMENT;
   return {
-    constraints: [...(given.Constraints ?? [])],
+    ...fieldsFrom('placement', given),
     preferences: (given.Preferences ?? []).flatMap(({ Spread }) => (Spread ? [Spread.SpreadDescriptor ?? ''] : [])),
-    maxReplicas: given.MaxReplicas ?? 0,
     platforms: (given.Platforms ?? []).map((p) => ({ architecture: p.Architecture ?? '', os: p.OS ?? '' })),
   };
 }
@@ -128,11 +128,10 @@ function updateConfigFrom(given: Partial<api.UpdateConfig> | undefined | null): 
   const order: string = given.Order || 'stop-first';
   if (order !== 'stop-first' && order !== 'start-first') throw invalidParameter(`unrecognized update order ${order}`);
   return {
-    parallelism: given.Parallelism ?? 0,
-    delay: fromNanos(given.Delay ?? 0),
+    ...DEFAULT_UPDATE,
+    ...fieldsFrom('update', given),
     monitor: given.Monitor ? fromNanos(given.Monitor) : DEFAULT_UPDATE.monitor,
     failureAction,
-    maxFailureRatio: given.MaxFailureRatio ?? 0,
     order,
   };
 }

@@ -1,6 +1,8 @@
 /** Services as Docker's JSON. `moby: daemon/cluster/convert/service.go ServiceFromGRPC`, `api/types/swarm/service.go` */
 
 import type * as api from '../../../docker/engine-api.ts';
+import { encode } from '../../../docker/go-types/encode.ts';
+import * as swarm from '../../../docker/go-types/swarm.ts';
 import type { ServiceWithCounts } from '../../manager/controlapi/control-request.ts';
 import { DEFAULT_RESTART } from '../../manager/controlapi/defaults.ts';
 import { DEFAULT_STOP_GRACE, DEFAULT_UPDATE } from '../../manager/orchestrator/service.ts';
@@ -19,6 +21,7 @@ import type {
 } from '../../store/objects.ts';
 import { filled, list, sortedMap, struct, when } from '../go-json.ts';
 import { containerSpecJson } from './container-spec.ts';
+import { fieldsJson } from './fields.ts';
 import { annotationsJson, head } from './meta.ts';
 import { genericJson } from './node.ts';
 import { type EpochMs, nanos, rfc3339 } from './time.ts';
@@ -109,19 +112,16 @@ function amountsJson({ nanoCpus, memoryBytes }: Resources): { NanoCPUs?: number;
 
 function restartJson({ restart, present }: TaskSpec, insertDefaults: boolean): api.RestartPolicy {
   const policy = present.includes('restart') ? restart : DEFAULT_RESTART;
-  return struct({
+  return encode(swarm.restartPolicy, fieldsJson('restart', policy), {
     Condition: policy.condition,
     Delay: when(insertDefaults || present.includes('restart.delay'), nanos(policy.delay)),
-    MaxAttempts: policy.maxAttempts,
     Window: when(present.includes('restart.window'), nanos(policy.window)),
   });
 }
 
 function placementJson(placement: Placement): api.Placement {
-  return struct({
-    Constraints: filled(list(placement.constraints)),
+  return encode(swarm.placement, fieldsJson('placement', placement), {
     Preferences: filled(placement.preferences.map((spread) => ({ Spread: { SpreadDescriptor: spread } }))),
-    MaxReplicas: filled(placement.maxReplicas),
     Platforms: filled(
       placement.platforms.map(({ architecture, os }) => struct({ Architecture: filled(architecture), OS: filled(os) })),
     ),
@@ -142,12 +142,9 @@ function modeJson(mode: ServiceMode): api.ServiceMode {
 }
 
 function updateConfigJson(config: UpdateConfig): api.UpdateConfig {
-  return struct({
-    Parallelism: config.parallelism,
-    Delay: filled(nanos(config.delay)),
+  return encode(swarm.updateConfig, fieldsJson('update', config), {
     FailureAction: config.failureAction,
-    Monitor: filled(nanos(config.monitor)),
-    MaxFailureRatio: config.maxFailureRatio,
+    Monitor: nanos(config.monitor),
     Order: config.order,
   });
 }

@@ -2,15 +2,17 @@
  * The defaults for fields that a service spec leaves unset. Source: `swarmkit: api/defaults/service.go`,
  * `manager/manager.go`.
  */
+
 import { seconds } from '../../kernel/time.ts';
 import type { ClusterSpec, ContainerSpec, Placement, Resources, RestartPolicy } from '../../store/objects.ts';
 import { CLUSTER_NAME } from '../../store/objects.ts';
+import { unsetFields } from '../../store/stored-fields.ts';
 
 export const DEFAULT_RESTART: RestartPolicy = { condition: 'any', delay: seconds(5), maxAttempts: 0, window: 0 };
 
 export const NO_RESOURCES: Resources = { nanoCpus: 0, memoryBytes: 0, generic: [] };
 
-export const NO_PLACEMENT: Placement = { constraints: [], preferences: [], maxReplicas: 0, platforms: [] };
+export const NO_PLACEMENT: Placement = { ...unsetFields('placement'), preferences: [], platforms: [] };
 
 /** Returns a container spec with only the image set. */
 export function emptyContainerSpec(image: string): ContainerSpec {
@@ -19,17 +21,10 @@ export function emptyContainerSpec(image: string): ContainerSpec {
     labels: {},
     command: [],
     args: [],
-    hostname: '',
+    ...unsetFields('container'),
     env: [],
-    dir: '',
-    user: '',
-    groups: [],
-    tty: false,
     openStdin: false,
-    readOnly: false,
     init: null,
-    stopSignal: '',
-    stopGracePeriod: null,
     health: null,
     hosts: [],
     mounts: [],

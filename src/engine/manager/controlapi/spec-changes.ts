@@ -1,9 +1,11 @@
 /** Finds what an update changes in a service's spec, for the trace. It names entries and never gives their values. */
+
 import { deepEqual } from '../../../lib/deep-equal.ts';
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import { portName, type Settings, STACK_IMAGE, settingChanges } from '../../../protocol/setting-changes.ts';
 import type { ServiceSpec } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
+import { STORED_FIELDS } from '../../store/stored-fields.ts';
 
 export function specChanges(reader: StoreReader, old: ServiceSpec, spec: ServiceSpec): SpecChanges {
   const payload: SpecChanges = {};
@@ -25,7 +27,8 @@ const named = <Item>(items: readonly Item[], nameOf: (item: Item) => string): Re
 
 function settingsOf(reader: StoreReader, { annotations, task, update, rollback, endpoint }: ServiceSpec): Settings {
   const { container, placement } = task;
-  const { hostname, dir, user, groups, tty, readOnly, stopSignal, stopGracePeriod, hosts } = container;
+  const { constraints, platforms: _resolved, ...otherPlacement } = placement;
+  const options = STORED_FIELDS.container.map(({ engine }) => container[engine as keyof typeof container]);
   return {
     ports: named(endpoint?.ports ?? [], (port) => portName(port.publishedPort, port.targetPort, port.protocol)),
     environment: named(container.env, (variable) => variable.split('=', 1)[0] ?? ''),
@@ -34,14 +37,14 @@ function settingsOf(reader: StoreReader, { annotations, task, update, rollback, 
     mounts: named(container.mounts, ({ target }) => target),
     secrets: named(container.secrets, ({ name }) => name),
     configs: named(container.configs, ({ name }) => name),
-    constraints: named(placement.constraints, String),
-    placement: whole(placement.preferences, placement.maxReplicas),
+    constraints: named(constraints, String),
+    placement: whole(otherPlacement),
     resources: whole(task.limits, task.reservations, task.pidsLimit),
     'endpoint-mode': endpoint?.mode ?? 'vip',
     'health-check': whole(container.health),
     'restart-policy': whole(task.restart),
     'update-policy': whole(update, rollback),
-    'container-options': whole(hostname, dir, user, groups, tty, readOnly, stopSignal, stopGracePeriod, hosts),
+    'container-options': whole(options, container.hosts),
     labels: { ...annotations.labels, [STACK_IMAGE]: '' },
     'container-labels': container.labels,
   };
