@@ -211,7 +211,12 @@ export const SERVICE_FIELDS = {
       compose: 'isolation',
       since: 5,
     },
-    OomScoreAdj: { flag: 'oom-score-adj', kind: 'int', help: "Adjust the host's OOM preferences (-1000 to 1000)" },
+    OomScoreAdj: {
+      flag: 'oom-score-adj',
+      kind: 'int',
+      help: "Adjust the host's OOM preferences (-1000 to 1000)",
+      engine: 'oomScoreAdj',
+    },
   },
   dns: {
     Nameservers: {

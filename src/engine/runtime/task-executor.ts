@@ -527,6 +527,7 @@ function carriedBy({ spec }: Task): Readonly<Record<string, unknown>> {
     ...(carried.Sysctls !== undefined && { Sysctls: carried.Sysctls }),
     Isolation: container.isolation || 'default',
     MemorySwap: limits.memoryBytes * 2,
+    OomScoreAdj: container.oomScoreAdj,
     PidsLimit: pidsLimit || null,
     Ulimits: list(carried.Ulimits),
     ...(container.mounts.length > 0 && {

@@ -394,6 +394,9 @@ function systemFile(context: ProgramContext, path: string): string | null {
       const random = context.random('shell');
       return Array.from({ length: 4096 }, () => String.fromCharCode(random.int(128))).join('');
     }
+    case '/proc/1/oom_score_adj':
+    case '/proc/self/oom_score_adj':
+      return `${context.config.carried?.OomScoreAdj ?? 0}\n`;
     case '/proc/mounts':
     case '/proc/self/mounts':
     case '/etc/mtab':

@@ -13,15 +13,7 @@ import { fieldsFrom, fieldsJson } from './fields.ts';
 import { nanos } from './time.ts';
 
 /** Fields that the engine stores in Docker's spelling without interpreting them. */
-const CARRIED = [
-  'Privileges',
-  'DNSConfig',
-  'Sysctls',
-  'CapabilityAdd',
-  'CapabilityDrop',
-  'Ulimits',
-  'OomScoreAdj',
-] as const;
+const CARRIED = ['Privileges', 'DNSConfig', 'Sysctls', 'CapabilityAdd', 'CapabilityDrop', 'Ulimits'] as const;
 
 const MOUNT_TYPES: readonly string[] = ['bind', 'volume', 'tmpfs', 'npipe', 'cluster', 'image'];
 const MOUNT_OPTIONS = ['BindOptions', 'VolumeOptions', 'TmpfsOptions', 'ImageOptions', 'ClusterOptions'];

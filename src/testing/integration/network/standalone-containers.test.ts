@@ -308,3 +308,16 @@ describe('wait-for-it.sh, copied into an image', () => {
     ).toContain('stat ./wait-for-it.sh: no such file or directory');
   });
 });
+
+test("--oom-score-adj reaches a task's processes, and an update changes it", async () => {
+  const world = new ShellWorld({ machines: 1 });
+  const scores = (): Promise<string> =>
+    world.run(
+      'node1',
+      "c=$(docker ps -q); echo $(docker inspect -f '{{.HostConfig.OomScoreAdj}}' $c; docker exec $c cat /proc/1/oom_score_adj)",
+    );
+  await world.all('node1', 'docker service create -q --name web --oom-score-adj -500 nginx');
+  expect(await scores()).toBe('-500 -500');
+  await world.all('node1', 'docker service update -q --oom-score-adj 0 web');
+  expect(await scores()).toBe('0 0');
+});
