@@ -1,8 +1,9 @@
 /** Columns as docker's tables have them. */
 import { describe, expect, it } from 'vitest';
-import { displayWidth, truncateId } from './display-width.ts';
+import { textWidth } from '../../shell/text/character-width.ts';
 import { compareNaturally } from './natural-order.ts';
 import { alignTabs } from './tab-writer.ts';
+import { truncateId } from './truncate-id.ts';
 
 describe('columns', () => {
   it.each([
@@ -34,7 +35,7 @@ describe('widths', () => {
     ['e\u0301', 1],
     ['🐳', 2],
   ])('%s', (text, width) => {
-    expect(displayWidth(text)).toBe(width);
+    expect(textWidth(text)).toBe(width);
   });
 });
 

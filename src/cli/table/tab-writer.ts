@@ -3,7 +3,7 @@
  * A column reaches over consecutive lines that have a cell in it; the last cell of a line belongs to no column.
  * Source: Go `text/tabwriter`, as docker configures it (minimum width 10, padding 3).
  */
-import { displayWidth } from './display-width.ts';
+import { textWidth } from '../../shell/text/character-width.ts';
 
 /** Widths of the columns. */
 export interface TabOptions {
@@ -20,7 +20,7 @@ export function alignTabs(text: string, options: TabOptions = listingTabs): stri
   const lines = text.split('\n').map((line) => line.split('\t'));
   const widths = lines.map(() => [] as number[]);
   // A fast path for ASCII avoids scanning thousands of cells for wide characters.
-  const widthOf = /^[\n\t -~]*$/.test(text) ? (cell: string) => cell.length : displayWidth;
+  const widthOf = /^[\n\t -~]*$/.test(text) ? (cell: string) => cell.length : textWidth;
   measure(lines, widths, 0, lines.length, { ...options, widthOf });
   return lines.map((cells, line) => padded(cells, widths[line]!, widthOf)).join('\n');
 }

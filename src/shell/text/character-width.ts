@@ -42,6 +42,7 @@ export function characterWidth(char: string): 0 | 1 | 2 {
 
 /** Cells of a text without control characters. */
 export function textWidth(text: string): number {
+  if (/^[ -~]*$/.test(text)) return text.length;
   let width = 0;
   for (const char of text) width += characterWidth(char);
   return width;

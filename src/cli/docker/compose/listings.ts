@@ -8,9 +8,9 @@ import { familiarString, parseImageReference, withDefaultTag } from '../../../do
 import { jsonString } from '../../../lib/go-template/go-json.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
-import { truncateId } from '../../table/display-width.ts';
 import type { Listing } from '../../table/listing.ts';
 import { alignTabs } from '../../table/tab-writer.ts';
+import { truncateId } from '../../table/truncate-id.ts';
 import { filtersQuery } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { type ContainerRow, containerListing } from '../container/container-listing.ts';

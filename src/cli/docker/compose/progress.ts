@@ -6,7 +6,7 @@
 import type { CancelSignal, VirtualClock } from '../../../protocol/api.ts';
 import { CancelSource } from '../../../shell/os/cancel.ts';
 import type { OutputStream } from '../../../shell/process.ts';
-import { displayWidth } from '../../table/display-width.ts';
+import { textWidth } from '../../../shell/text/character-width.ts';
 
 export type ProgressStatus = 'working' | 'done' | 'warning' | 'error';
 
@@ -134,7 +134,7 @@ class TtyProgress implements Progress {
     const { columns = 80, rows = 24 } = this.#stream.terminal ?? {};
     const hasRoom = all.length <= rows - 2;
     const whole = all.filter(({ parent }) => parent === undefined);
-    const width = Math.max(...all.map(({ id, text = '' }) => displayWidth(`${id} ${text}`)));
+    const width = Math.max(...all.map(({ id, text = '' }) => textWidth(`${id} ${text}`)));
     return whole
       .flatMap((line) => [line, ...(hasRoom ? all.filter(({ parent }) => parent === line.id) : [])])
       .slice(0, Math.max(1, rows - 2))
@@ -149,7 +149,7 @@ class TtyProgress implements Progress {
     let room = columns - 1 - lead.length - 2;
     const take = (wanted: string): string => {
       const shown = wanted.slice(0, Math.max(0, room));
-      room -= displayWidth(shown);
+      room -= textWidth(shown);
       return shown;
     };
     const name = take(`${id} ${text}`.padEnd(width));

@@ -8,8 +8,8 @@ import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { utcText } from '../../../lib/text/calendar.ts';
 import { humanDuration } from '../../../lib/text/human-duration.ts';
 import { ellipsis } from '../../opts/ellipsis.ts';
-import { truncateId } from '../../table/display-width.ts';
 import type { Listing } from '../../table/listing.ts';
+import { truncateId } from '../../table/truncate-id.ts';
 import { labelsText } from '../labels-text.ts';
 
 export interface ContainerRow {

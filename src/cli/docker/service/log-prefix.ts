@@ -6,7 +6,7 @@
 import type { Task } from '../../../docker/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { cut } from '../../opts/cut.ts';
-import { truncateId } from '../../table/display-width.ts';
+import { truncateId } from '../../table/truncate-id.ts';
 import type { DockerClient } from '../client.ts';
 import { IdResolver } from '../task/id-resolver.ts';
 

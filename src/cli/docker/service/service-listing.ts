@@ -2,8 +2,8 @@
 
 import type { PortConfig, Service } from '../../../docker/engine-api.ts';
 import { withoutDigest } from '../../../docker/image-reference.ts';
-import { truncateId } from '../../table/display-width.ts';
 import type { Listing } from '../../table/listing.ts';
+import { truncateId } from '../../table/truncate-id.ts';
 
 export const serviceListing: Listing<Service> = {
   typeName: '*service.serviceContext',
