@@ -1,5 +1,6 @@
 /** Reads an assignment and its results from the disk, and grades them. */
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+
+import { readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { Challenges } from '../../course/challenges/challenges.ts';
 import { BadLesson } from '../../course/format/markdown/mistake.ts';
@@ -21,6 +22,7 @@ import { decodeTextFile, encodingProblem } from '../../course/opening/text-file.
 import { MERGED_LESSONS, outline } from '../../course/outline.ts';
 import type { ReplayProgress } from '../../protocol/replay.ts';
 import { ReplayCancelled } from '../../sandbox/replay/slices.ts';
+import { folderLevels } from '../library/folder-levels.ts';
 import { localPlatform } from '../library/local-session.ts';
 import { InputError } from '../library/read-stack-files.ts';
 
@@ -116,13 +118,8 @@ function readBytes(path: string, maxBytes: number): Uint8Array<ArrayBuffer> {
 }
 
 /** Lists the files below `root`, including subfolders, because learning platforms give each student a folder. */
-function filesIn(root: string, below = ''): { path: string; name: string }[] {
-  if (below === '' && !statSync(root).isDirectory()) return [{ path: root, name: basename(root) }];
-  return readdirSync(join(root, below), { withFileTypes: true })
-    .filter(({ name }) => !isSystemFile(name))
-    .sort((a, b) => a.name.localeCompare(b.name))
-    .flatMap((entry) => {
-      const name = join(below, entry.name);
-      return entry.isDirectory() ? filesIn(root, name) : [{ path: join(root, name), name }];
-    });
+function filesIn(root: string): { path: string; name: string }[] {
+  if (!statSync(root).isDirectory()) return [{ path: root, name: basename(root) }];
+  const names = [...folderLevels(root, { skips: ({ name }) => isSystemFile(name) })].flat();
+  return names.sort((a, b) => a.localeCompare(b)).map((name) => ({ path: join(root, name), name }));
 }

@@ -1,25 +1,25 @@
 /** Reads stack files or a folder from the local disk, with `.env` and the files that the stack names. */
 
-import { accessSync, closeSync, constants, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
+import { accessSync, closeSync, constants, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, posix, resolve, sep } from 'node:path';
 import { isYaml } from '../../cli/compose/check-text.ts';
 import { dotEnvProblem, writeDotEnv } from '../../cli/compose/project/dot-env.ts';
 import { type NamedPath, namedPaths, namedVariables } from '../../cli/compose/stack-references.ts';
+import { MAX_FILE_BYTES, SKIPPED_FOLDERS } from '../../course/opening/project-folder.ts';
 import { decodeTextFile, encodingProblem } from '../../course/opening/text-file.ts';
 import { TOO_LARGE } from '../../engine/manager/controlapi/secret.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import { MAX_STACK_FILE } from '../../stacks/import/project.ts';
 import { MAX_TOTAL } from '../../stacks/import/project-files.ts';
 import { DOT_ENV_EXAMPLES, EXAMPLE_SUFFIXES, parseSavedDotEnv } from '../../stacks/import/supply-variables.ts';
+import { folderLevels } from './folder-levels.ts';
 
 /** The user's input cannot be read. The message is for the user. */
 export class InputError extends Error {}
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** The largest `.env`, or file named by a stack, that is read. */
-const MAX_FILE_BYTES = 500_000;
 /**
  * A named file above this size is an error and is not just left out, because a stack would run with other values
  * without its `env_file`, and Docker takes no larger secret or config.
@@ -185,22 +185,13 @@ function addDotEnv(
 function* levelsOf(top: string): Generator<string[]> {
   // The user's home folder, and any folder above it, is searched only at its top level.
   const holdsHome = `${homedir()}${sep}`.startsWith(resolve(top).replace(/[\\/]?$/, sep));
-  let folders = [top];
-  let remaining = MAX_ENTRIES;
-  for (let depth = 0; depth < (holdsHome ? 1 : MAX_DEPTH); depth++) {
-    const files: string[] = [];
-    const below: string[] = [];
-    for (const folder of folders) {
-      if (remaining <= 0) break;
-      const entries = ifReadable(() => readdirSync(folder, { withFileTypes: true })) ?? [];
-      for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1)).slice(0, remaining))
-        if (!entry.isDirectory()) files.push(posix.join(folder, entry.name));
-        else if (!/^(\.|node_modules$)/.test(entry.name)) below.push(posix.join(folder, entry.name));
-      remaining -= entries.length;
-    }
-    yield files;
-    folders = below;
-  }
+  const levels = folderLevels(top, {
+    skips: (entry) => entry.isDirectory() && (entry.name.startsWith('.') || SKIPPED_FOLDERS.includes(entry.name)),
+    maxDepth: holdsHome ? 1 : MAX_DEPTH,
+    maxEntries: MAX_ENTRIES,
+    guard: ifReadable,
+  });
+  for (const level of levels) yield level.map((path) => posix.join(top, path));
 }
 
 const isFile = (path: string): boolean => ifReadable(() => statSync(path).isFile()) ?? false;

@@ -1,9 +1,10 @@
 /** Lists the files that the user has chosen or dropped, with those in subfolders. */
+
 import { t } from '@lingui/core/macro';
+import { SKIPPED_FOLDERS } from '../../course/opening/project-folder.ts';
 
 /** Ends the walk through a folder that was dropped by mistake, such as a whole disk. */
 const MAX_ENTRIES = 20_000;
-export const SKIPPED_FOLDERS: readonly string[] = ['.git', 'node_modules', '.venv', '__pycache__'];
 
 export interface ChosenFile {
   /** With `/` between folders. */

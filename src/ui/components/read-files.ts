@@ -2,12 +2,13 @@
  * Reads the files or the folder that the user has chosen or dropped into a map from path to text. It skips what a stack
  * cannot need (binary or large files, folders such as `.git`), and says what it skipped and why.
  */
+
 import { t } from '@lingui/core/macro';
+import { MAX_FILE_BYTES, SKIPPED_FOLDERS } from '../../course/opening/project-folder.ts';
 import { decodeTextFile, encodingProblem } from '../../course/opening/text-file.ts';
 import { bytesOf } from '../../lib/blob-bytes.ts';
-import { type ChosenFile, SKIPPED_FOLDERS } from './chosen-files.ts';
+import type { ChosenFile } from './chosen-files.ts';
 
-export const MAX_FILE_BYTES = 500_000;
 export const MAX_TOTAL_BYTES = 5_000_000;
 const MAX_FILES = 1000;
 /** A file has to be read to tell that it is not text, so this also counts the files that are then skipped. */

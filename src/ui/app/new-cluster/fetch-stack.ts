@@ -1,8 +1,9 @@
 /** Fetches stack files from the web. Each failure is an error whose message gives the cause and what to do. */
+
 import { t } from '@lingui/core/macro';
+import { MAX_FILE_BYTES } from '../../../course/opening/project-folder.ts';
 import { fetchText } from '../../actions/fetch-text.ts';
 import { fileAddress } from '../../actions/file-address.ts';
-import { MAX_FILE_BYTES } from '../../components/read-files.ts';
 
 const MAX_ADDRESSES = 10;
 

@@ -2,7 +2,9 @@
  * Fetches a file that a command of a lab sheet (a Markdown tutorial) needs but the host does not have. It looks next to
  * the sheet's URL, and in the repository or at the URL from which the sheet clones or downloads it.
  */
+
 import { t } from '@lingui/core/macro';
+import { MAX_FILE_BYTES } from '../../../course/opening/project-folder.ts';
 import { normalizeCommand } from '../../../course/sheets/command-shapes.ts';
 import { splitCommands } from '../../../course/sheets/commands.ts';
 import { COMPOSE_NAMES } from '../../../course/sheets/file-shapes.ts';
@@ -14,7 +16,7 @@ import { readClone } from '../../../protocol/repositories.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import { fetchFile, fetchText, NotFound, RateLimited } from '../../actions/fetch-text.ts';
 import { rawAddress, repositoryRoot } from '../../actions/file-address.ts';
-import { MAX_FILE_BYTES, MAX_TOTAL_BYTES } from '../../components/read-files.ts';
+import { MAX_TOTAL_BYTES } from '../../components/read-files.ts';
 import { pageLocationsOf } from './linked-pages.ts';
 import type { ParsedSheet } from './sheet-store.ts';
 
