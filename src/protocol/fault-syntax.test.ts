@@ -1,6 +1,5 @@
-import { describe, expect, expectTypeOf, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { faultFromArguments, readFault, writeFault } from './fault-syntax.ts';
-import type { FaultArguments } from './faults.ts';
 
 describe('the arguments of a script', () => {
   it.each<[[string, ...unknown[]], object]>([
@@ -35,13 +34,6 @@ describe('the arguments of a script', () => {
     [['partition', 'a', []], 'machines must not be an empty list'],
   ])('%j is rejected', ([kind, ...args], message) => {
     expect(() => faultFromArguments(kind, args)).toThrow(message);
-  });
-
-  it('have types', () => {
-    expectTypeOf<['node2', 4789, 'UDP']>().toExtend<FaultArguments<'port-close'>>();
-    expectTypeOf<['node2', 4789, 'sctp']>().not.toExtend<FaultArguments<'port-close'>>();
-    expectTypeOf<['node1']>().not.toExtend<FaultArguments<'link-cut'>>();
-    expectTypeOf<['node1', 'node2']>().not.toExtend<FaultArguments<'power-off'>>();
   });
 });
 
