@@ -4,35 +4,25 @@
  * autosave, and `beside` the other side of a comparison.
  */
 
-import type { ApiRequest, ApiResponse } from './api.ts';
-import type { AutosaveSummary, SavedBookmark, SavedFile, SavedView } from './autosave.ts';
+import type { SavedView } from './autosave.ts';
 import type { Beat } from './beat.ts';
-import type { ButtonRequest, ButtonResult } from './buttons.ts';
-import type { ChallengeRecording, ChallengeReplay } from './challenge.ts';
-import type { DebugInfo } from './debug-info.ts';
-import type { EditorAnswer, EditorDocument, EditorQuestion } from './editor.ts';
+import type { CALLS } from './calls.ts';
+import type { EditorDocument } from './editor.ts';
 import type { EventId, Micros, TraceEvent } from './events.ts';
-import type { FailureReport, FailureTestOptions, FailureTestProgress } from './failure-test.ts';
-import type { Fault, FaultResult } from './faults.ts';
-import type { Fit } from './fit.ts';
+import type { FailureTestProgress } from './failure-test.ts';
 import type { ShownMessages } from './highlight.ts';
-import type { Deployment, DeployRequest, ImportRequest, KeptValues, LeftOut, MaskedAs, SharedItem } from './import.ts';
-import type { Inventory } from './inventory.ts';
-import type { LessonProblem } from './lesson-problem.ts';
-import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
+import type { LeftOut } from './import.ts';
 import type { OutageSpan } from './outage-span.ts';
 import type { Preview } from './preview.ts';
-import type { ReplayProgress, ReplayReport } from './replay.ts';
+import type { ReplayProgress } from './replay.ts';
 import type { PastRequest, RequestHistory } from './request-history.ts';
-import type { RequestRef, TypedRequest } from './request-story.ts';
-import type { CommandTrace, PartVerdict } from './sheet-trial.ts';
+import type { PartVerdict } from './sheet-trial.ts';
 import type { Snapshot, SnapshotDelta } from './snapshot.ts';
 import type { Start } from './start.ts';
 import type { LiveReads, TerminalWaits } from './terminal-time.ts';
-import type { PastAction, UndoState, UserAction } from './undo.ts';
-import type { Verdict } from './verdict.ts';
-import type { ProxiedRoute, WebRoute } from './web-route.ts';
-import type { Answer, Circumstances, Inquiry, Question, Repeatable, Run, RunRef, WatchedSpan } from './what-if.ts';
+import type { PastAction, UndoState } from './undo.ts';
+import type { WebRoute } from './web-route.ts';
+import type { Answer, Inquiry } from './what-if.ts';
 
 /** The switches of auto speed. It slows down for elections and scheduling decisions, and skips idle waits. */
 export type PaceChange = 'elections' | 'scheduling' | 'waiting';
@@ -123,210 +113,13 @@ export interface RunResult {
 /** Whether a scenario with published ports opens with background clients, and whether these are visitors. */
 export type OpeningClients = boolean | 'visitors' | { web: readonly WebRoute[] };
 
-/** The requests that get an answer with the same `id`, each with its fields and those of its answer. */
-interface Calls {
-  /** `paused` starts the simulation with time paused. `clients` sends client traffic to published ports. */
-  load(call: { start: Start | string; paused?: boolean; clients?: OpeningClients }): { now: Micros };
-  /**
-   * `eventCount`: a snapshot with this many events shows the outcome. Here and below, `continues` makes the call part
-   * of the action before it, so that one Undo takes back both.
-   */
-  button(call: { request: ButtonRequest; continues?: boolean }): { result: ButtonResult; eventCount: number };
-  /** `timeout` is in virtual seconds. */
-  run(call: { host: string; command: string; columns?: number; timeout?: number }): { result: RunResult };
-  request(call: { host: string; request: ApiRequest }): { response: ApiResponse };
-  fault(call: { fault: Fault; continues?: boolean }): { result: FaultResult };
-  /**
-   * A request of the page's browser window. `channel` identifies the connection in later messages. The result is null
-   * if the page cancelled the request first.
-   */
-  browse(call: { channel: number; connect: ConnectCall }): { result: CallResult | null };
-  'load-start'(call: { order: LoadOrder; continues?: boolean; beginsRushHour?: boolean }): { id: number };
-  'load-stop'(call: { id: number; continues?: boolean }): void;
-  /** A question about a file that is open in an editor. The answer is null if the editor has been closed meanwhile. */
-  editor(call: { editor: number; question: EditorQuestion }): { answer: EditorAnswer | null };
-  /** Returns the snapshot. `of` asks for an earlier one, of this or another branch, without seeking there. */
-  snapshot(call: { of?: Pick<Snapshot, 'now' | 'eventCount'> & { branch?: number } }): { snapshot: Snapshot };
-  /** The settings of the shown simulation. */
-  inventory(): { inventory: Inventory };
-  'debug-info'(call: { host: string; container: string }): DebugInfo;
-  /** The time and event count of the snapshot, without its rows. */
-  moment(): Pick<Snapshot, 'now' | 'eventCount'> & Pick<TimeState, 'storyMs'>;
-  advance(call: { seconds: number }): { result: AdvanceResult };
-  /** Advances until a stop condition holds or is met, for at most `seconds`. */
-  'wait-for'(call: { condition: string; seconds: number }): { isMet: boolean };
-  step(): { event: TraceEvent | null };
-  /** Pauses at the previous or next stop of a beat, up to `bound`. From the live end, `next` advances time. */
-  'step-beat'(call: { direction: 'previous' | 'next'; bound?: Micros }): { at: Micros };
-  /** While paused: advances as far as playing would in `ms`, however long that takes, but not beyond `until`. */
-  'play-frame'(call: { ms: number; until?: Micros }): { at: Micros };
-  /** Seeks to a target and pauses there. `startsOver` also begins a branch there, without announcing it. */
-  look(call: { target: LookTarget; startsOver?: boolean }): { at: Micros };
-  /**
-   * Plays the story of a request that was sent by the moment shown, or with `ms` pauses there. Play, `step-beat` and
-   * `play-frame` then move through the story. Any other move in time, a command or an input ends it.
-   */
-  follow(call: { request: RequestRef; ms?: number }): { isFound: boolean };
-  /** Pauses at this time of the followed request's story. Null ends it, at the moment that was shown before. */
-  'seek-story'(call: { ms: number | null }): void;
-  /** The user's latest request by the moment shown, however old it is. */
-  'typed-request'(): { typed: TypedRequest | null };
-  branch(call: { id: number }): void;
-  /** Undoes the last action, unless it began before the event `floor`. */
-  undo(call: { floor?: EventId }): { action: UserAction | null };
-  /** Puts back what the last Undo has cut off. The action is null if there was nothing to do. */
-  redo(): { action: UserAction | null };
-  /** Starts a comparison with a shared clock. The other side is shown through a port of its own (`beside`). */
-  compare(call: { with: CompareWith }): void;
-  'compare-end'(): void;
-  /** Commands, faults and load are sent to both sides from now on, or to one only. */
-  'compare-both'(call: { on: boolean }): void;
-  /** Replaces the breakpoints (`worker/playback/stop-conditions.ts`). */
-  'stop-at'(call: { conditions: string[] }): void;
-  /** Lists events. With `isWhole`, they include those after the time that is shown. */
-  events(call: { from?: EventId; limit?: number; object?: string; isWhole?: boolean }): { events: TraceEvent[] };
-  /** Finds why a task is not on a node and what would bring it there, using copies of the shown simulation. */
-  'make-fit'(call: { task: string; machine: string }): { fit: Fit | null };
-  /**
-   * Runs the failure test on copies of the shown simulation. Time stands still meanwhile. The report is null if the
-   * test was cancelled.
-   */
-  'failure-test'(call: FailureTestOptions): { report: FailureReport | null };
-  /** The files that a problem's fix in the latest failure test changes, as they were tested and with the fix. */
-  'fixed-files'(call: { problem: string }): { before: Record<string, string>; after: Record<string, string> };
-  /**
-   * Answers a question on copies, while time goes on. With a `ticket`, it posts `what-if-progress`, and `what-if-stop`
-   * cancels it, as it does the next two calls. Then the result is null.
-   */
-  'what-if'(call: { question: Question; ticket?: number }): { answer: Answer | null };
-  'what-if-circumstances'(call: { question: Question }): { circumstances: Circumstances | null };
-  /** Shows one or two runs on a shared clock, each through a port of its own (`beside`). No dots end that. */
-  'what-if-watch'(call: { question: Question; dots: readonly RunRef[] }): {
-    watched: { span: WatchedSpan; run: Run }[] | null;
-  };
-  /** The actions up to the playhead that a question can be about, the latest first. */
-  'what-if-actions'(): { actions: Repeatable[] };
-  /** Tries one of a lesson's checks on a copy of the shown simulation. */
-  try(call: { check: object }): { verdict: Verdict };
-  /** Plays a lesson's actions on a copy of the shown simulation, to see whether all these checks then hold. */
-  rehearse(call: { actions: string[]; checks: object[] }): { completes: boolean };
-  /** Lists the files of the disks that have changed. */
-  'list-files'(): { files: SavedFile[] };
-  /** The command line that keeps a host's terminal busy, or null if it shows its prompt. */
-  'running-command'(call: { host: string }): { command: string | null };
-  /**
-   * Writes such files back without overwriting any. With `inPlace`, they keep their paths where that is safe. `moved`
-   * has the `host:path` of each file that got another path.
-   */
-  'return-files'(call: { files: SavedFile[]; inPlace: boolean }): { moved: string[] };
-  /**
-   * Builds the cluster of a graded challenge, a `Challenge` of `course/grading`. The running cluster does not change.
-   * `file` is a session file.
-   */
-  'prepare-challenge'(call: { challenge: object; seed: number }): { file: string };
-  /**
-   * Records the shown run of a graded challenge. The recording is null if the shown moment does not descend from the
-   * start of a challenge.
-   */
-  'record-challenge'(call: {
-    hints: number;
-    metAt?: Micros;
-    /** With it, the masked recording is graded before it is returned. */
-    challenge?: unknown;
-    published?: unknown;
-    /** The private values that may leave. If the grade needs others, all are named and nothing is recorded. */
-    keptNames?: readonly string[];
-  }): { recording: ChallengeRecording | null; needed?: string[] };
-  /**
-   * Replays a recording against a challenge. The running cluster does not change. A text is the reason why it cannot be
-   * replayed.
-   */
-  'replay-challenge'(call: { challenge: object; recording: ChallengeRecording; withSession?: boolean }): {
-    replay: ChallengeReplay | string;
-  };
-  /** Plays a lesson file in clusters of its own. The problems are null if `cancel-playtest` has named this `run`. */
-  playtest(call: { run: string; file: string }): { problems: LessonProblem[] | null };
-  /** Plays a `SheetDocument` in a cluster of its own, and posts `sheet-verdict`. `cancel-playtest` ends it early. */
-  'try-sheet'(call: { run: string; document: object }): { isComplete: boolean };
-  /** Writes a text file, with its folders and a final newline. The path is relative to the terminal's directory. */
-  'save-file'(call: { host: string; path: string; text: string }): { failure: string | null };
-  /** Reads a file by the same kind of path. `text` is null if there is none. */
-  'read-file'(call: { host: string; path: string }): { text: string | null };
-  /** As `save-file`, but leaves the files alone that the host has. */
-  'supply-files'(call: { host: string; files: Readonly<Record<string, string>> }): { written: number };
-  /** `command` is the last one that the page has typed on the host. */
-  'trace-command'(call: { host: string; command: string }): { trace: CommandTrace };
-  'cancel-playtest'(call: { run: string }): { wasRunning: boolean };
-  /** Repeats an experiment of the latest failure test in a branch of the cluster, and plays it. */
-  'watch-experiment'(call: { id: string }): void;
-  /** Reads stack files or docker output. The running cluster does not change. */
-  'read-import'(call: ImportRequest): { plan: ImportPlan };
-  /** Tries on a copy of the cluster which requests reach the applications behind its proxies. */
-  'proxied-routes'(): { routes: ProxiedRoute[] };
-  /** The scenario's files that the user has changed on a host, each in its latest version. */
-  'edited-files'(): { files: Record<string, string>; undeployed: string[] };
-  /** Deploys a stack onto the running cluster, and supplies what it lacks. */
-  deploy(call: DeployRequest): { deployment: Deployment };
-  /**
-   * Encodes the shown time as a link and a file, with the view (`lens`) and the bookmarks up to then. `link` is the
-   * part of the URL that follows `#s=`, and `file` is the same session as JSON. `published` is the lesson or sheet
-   * that someone else wrote, and `needed` names the private values whose placeholders change what happens.
-   */
-  share(call: {
-    lens: string;
-    marks?: readonly SavedBookmark[];
-    privateValues?: KeptValues;
-    published?: unknown;
-    screen?: SharedScreen;
-  }): {
-    link: string;
-    file: string;
-    at: Micros;
-    inputs: number;
-    hash: string;
-    contents?: SharedItem[];
-    needed?: string[];
-  };
-  /** Takes the cluster's private values out of the texts of a JSON value. */
-  mask(call: { value: unknown; as: MaskedAs; published?: unknown }): { value: unknown };
-  /**
-   * Opens saved work. `otherwise` is loaded if that fails and no cluster is loaded yet. `failure` is why it could not
-   * be opened, or null on success.
-   */
-  open(call: { moment: SessionSource; otherwise?: Start; clients?: OpeningClients }): {
-    failure: string | null;
-    lens: string | null;
-    hash: string;
-    marks?: readonly SavedBookmark[];
-    screen?: SharedScreen | undefined;
-    kept?: AutosaveOutcome;
-    /** The source, if its replay was cancelled. */
-    cancelled?: SessionSource;
-    /** If nothing was opened: whether there was a cluster before, which has stayed as it was. */
-    keepsCluster?: boolean;
-    /** The files of an item that could not be opened. */
-    rescued?: readonly SavedFile[];
-    /** How the replay compares with what was saved. Absent if nothing was opened. */
-    replay?: ReplayReport;
-  };
-  /** Says whether nothing has been done in the cluster of a link or file, without opening it. */
-  'is-unused'(call: { moment: { link: string } | { file: string } }): { isUnused: boolean };
-  /**
-   * Turns autosave on. `kept` is false for a served cluster.
-   * `besideNewer` is true if the default database belongs to a newer version.
-   */
-  keep(): { kept: boolean; besideNewer: boolean };
-  /** Leaves the cluster's autosave entry as it is, and continues in a new one. */
-  'keep-copy'(): void;
-  /** Lists the autosave entries, exports one as text, or deletes one. */
-  kept(call: { ask: 'list' | { text: string } | { drop: string } }): { list: AutosaveSummary[]; text: string | null };
-}
-
-// A call travels as `{ call: KIND, ...fields }`, and so does its answer. These types derive both from `Calls`.
+// A call travels as `{ call: KIND, ...fields }`, and so does its answer. These types derive both from `CALLS`.
+type Calls = typeof CALLS;
 export type CallKind = keyof Calls;
-export type AnswerOf<Kind extends CallKind> = ReturnType<Calls[Kind]>;
+export type AnswerOf<Kind extends CallKind> = NonNullable<Calls[Kind]['types']>['answer'];
+type FieldsOf<Kind extends CallKind> = NonNullable<Calls[Kind]['types']>['fields'];
 type Tagged<Kind, Fields> = { call: Kind } & (Fields extends object ? Fields : unknown);
-export type PageCall<Kind extends CallKind = CallKind> = { [K in Kind]: Tagged<K, Parameters<Calls[K]>[0]> }[Kind];
+export type PageCall<Kind extends CallKind = CallKind> = { [K in Kind]: Tagged<K, FieldsOf<K>> }[Kind];
 export type PageCallResult<Kind extends CallKind = CallKind> = { [K in Kind]: Tagged<K, AnswerOf<K>> }[Kind];
 
 /**

@@ -1,4 +1,5 @@
 import { quoted } from '../protocol/fault-checks.ts';
+import { isRecord } from '../protocol/is-record.ts';
 import { isValidSpeed, MAX_SPEED, MIN_SPEED } from '../protocol/speed.ts';
 
 /** Throws a `TypeError` unless `options` is absent or an object with only the known keys. */
@@ -19,9 +20,3 @@ export function checkSpeed(rate: unknown): void {
   if (!isValidSpeed(rate))
     throw new TypeError(`The speed must be a number from ${MIN_SPEED} to ${MAX_SPEED}, not ${quoted(rate)}.`);
 }
-
-export const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !(Symbol.iterator in value);
-
-export const isTexts = (value: unknown): value is Record<string, string> =>
-  isRecord(value) && Object.values(value).every((text) => typeof text === 'string');

@@ -2,9 +2,10 @@
 
 import { quoted } from '../protocol/fault-checks.ts';
 import type { Deployment, DeployOptions, ImportRequest } from '../protocol/import.ts';
-import { checkCall } from './call-schemas.ts';
+import { isRecord } from '../protocol/is-record.ts';
+import { checkCall } from './check-call.ts';
 import { maskedReport } from './masked-report.ts';
-import { checkOptions, isRecord } from './options.ts';
+import { checkOptions } from './options.ts';
 import type { ImportResult, ScriptingPort } from './scripting.ts';
 
 /** The page sends calls unchecked, and a malformed one would stop its simulation. */

@@ -1,10 +1,12 @@
 /** A script's `whatIf(...)`. */
+
 import { caveatsOf } from '../diagnosis/what-if/caveats.ts';
 import { figuresOf, measuresOf } from '../diagnosis/what-if/differences.ts';
 import { quoted } from '../protocol/fault-checks.ts';
+import { isRecord } from '../protocol/is-record.ts';
 import { MAX_CHANGES, MAX_LINES, MAX_RUNS } from '../protocol/what-if.ts';
 import { maskedReport } from './masked-report.ts';
-import { checkOptions, isRecord } from './options.ts';
+import { checkOptions } from './options.ts';
 import type { ScriptingPort, WhatIfOptions, WhatIfResult } from './scripting.ts';
 
 /** All variants together. */

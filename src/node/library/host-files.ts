@@ -1,5 +1,5 @@
 /** Checks the `files` option of `createSwarm`. */
-import { isRecord } from '../../scripting/options.ts';
+import { isRecord } from '../../protocol/is-record.ts';
 import { createHostFiles, MemoryFiles } from '../../shell/os/memory-files.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import { HOME } from '../../shell/shell.ts';

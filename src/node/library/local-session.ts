@@ -5,7 +5,7 @@ import { createCluster } from '../../images/clusters.ts';
 import type { FailureTestProgress } from '../../protocol/failure-test.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
-import { checkCall } from '../../scripting/call-schemas.ts';
+import { checkCall } from '../../scripting/check-call.ts';
 import type { ScriptingPort } from '../../scripting/scripting.ts';
 import type { SessionPlatform } from '../../worker/platform.ts';
 import { Session } from '../../worker/session/session.ts';

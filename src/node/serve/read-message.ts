@@ -1,16 +1,8 @@
 /** Validates a message from a page's WebSocket. The session trusts its messages, and an error in it stops all pages. */
 import * as v from 'valibot';
+import { finite, flag, integer, taggedUnion, terminalSize, text, view } from '../../protocol/call-fields.ts';
 import type { PageMessage } from '../../protocol/worker-messages.ts';
-import {
-  checkCall,
-  finite,
-  flag,
-  integer,
-  taggedUnion,
-  terminalSize,
-  text,
-  view,
-} from '../../scripting/call-schemas.ts';
+import { checkCall } from '../../scripting/check-call.ts';
 
 /** Limits one `advance` call, because other pages wait while it runs, and nobody can cancel it. */
 const MAX_ADVANCE_SECONDS = 86_400;

@@ -314,7 +314,8 @@ export class Session {
     try {
       if (ACTING_CALLS.includes(call.call)) this.#playback?.stopFollowing();
       const side = this.#leader && TIME_CALLS.includes(call.call) ? this.#leader : this;
-      const result = { call: call.call, ...(await side.#handlers[call.call](call, page)) } as PageCallResult;
+      const answer = (await side.#handlers[call.call](call, page)) as object | undefined;
+      const result = { call: call.call, ...answer } as PageCallResult;
       await alignSides((this.#leader ?? this).#context);
       await this.#context.saveInputs();
       this.#playback?.publisher.flushTerminals();

@@ -1,0 +1,441 @@
+/**
+ * The requests from the page to the worker that get an answer with the same `id`. Each row has the schemas of its
+ * fields, which also give their types, and the type of its answer. `worker/session/session.ts` answers them.
+ * The page imports only types from here.
+ */
+import * as v from 'valibot';
+import type { ApiRequest, ApiResponse } from './api.ts';
+import type { AutosaveSummary, SavedBookmark, SavedFile } from './autosave.ts';
+import type { ButtonRequest, ButtonResult } from './buttons.ts';
+import {
+  either,
+  type FieldSchemas,
+  fault,
+  finite,
+  flag,
+  importRequest,
+  integer,
+  isText,
+  marks,
+  nonNegative,
+  only,
+  port,
+  start,
+  stringRecord,
+  taggedUnion,
+  terminalSize,
+  text,
+  texts,
+  timeout,
+  typed,
+  variables,
+  webRoute,
+} from './call-fields.ts';
+import type { ChallengeRecording, ChallengeReplay } from './challenge.ts';
+import type { DebugInfo } from './debug-info.ts';
+import type { EditorAnswer, EditorQuestion } from './editor.ts';
+import type { Micros, TraceEvent } from './events.ts';
+import type { FailureReport, FailureTestOptions } from './failure-test.ts';
+import type { FaultResult } from './faults.ts';
+import type { Fit } from './fit.ts';
+import type { Deployment, DeployRequest, ImportRequest, SharedItem } from './import.ts';
+import { MASKED_AS } from './import.ts';
+import type { Inventory } from './inventory.ts';
+import type { LessonProblem } from './lesson-problem.ts';
+import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
+import type { ReplayReport } from './replay.ts';
+import type { RequestRef, TypedRequest } from './request-story.ts';
+import type { CommandTrace } from './sheet-trial.ts';
+import type { Snapshot } from './snapshot.ts';
+import type { Start } from './start.ts';
+import type { UserAction } from './undo.ts';
+import type { Verdict } from './verdict.ts';
+import type { ProxiedRoute } from './web-route.ts';
+import type { Answer, Circumstances, Question, Repeatable, Run, RunRef, WatchedSpan } from './what-if.ts';
+import { dotsSchema, questionSchema, screenSchema } from './what-if-schema.ts';
+import type {
+  AdvanceResult,
+  AutosaveOutcome,
+  CompareWith,
+  ImportPlan,
+  LookTarget,
+  OpeningClients,
+  RunResult,
+  SessionSource,
+  SharedScreen,
+  TimeState,
+} from './worker-messages.ts';
+
+/** It names no type of valibot, which programs that use the library's types do not have. */
+interface Call<Fields, Answer = void> {
+  readonly schemas: object;
+  /** Tells the compiler the types. It is never set. */
+  readonly types?: { fields: Fields; answer: Answer };
+}
+
+interface UnansweredCall<Fields> extends Call<Fields> {
+  answers<Answer>(): Call<Fields, Answer>;
+}
+
+const declared = <Fields>(schemas: object): UnansweredCall<Fields> => ({ schemas, answers: () => ({ schemas }) });
+
+/** Declares a call whose fields are those of a named type. */
+const callWith: <Fields>(schemas: FieldSchemas<Fields>) => UnansweredCall<Fields> = declared;
+
+/** Declares a call whose fields have the types of their schemas. */
+const call: <Schemas extends v.ObjectEntries>(
+  schemas: Schemas,
+) => UnansweredCall<v.InferOutput<v.ObjectSchema<Schemas, undefined>>> = declared;
+
+const anyObject = typed<object>(v.looseObject({}));
+
+export const CALLS = {
+  /** `paused` starts the simulation with time paused. `clients` sends client traffic to published ports. */
+  load: call({
+    start: typed<Start | string>(either(isText, text, start)),
+    paused: v.optional(flag),
+    clients: v.optional(
+      typed<OpeningClients>(v.union([flag, v.literal('visitors'), only({ web: v.array(webRoute) })])),
+    ),
+  }).answers<{ now: Micros }>(),
+  /**
+   * `eventCount`: a snapshot with this many events shows the outcome. Here and below, `continues` makes the call part
+   * of the action before it, so that one Undo takes back both.
+   */
+  button: call({
+    request: typed<ButtonRequest>(
+      taggedUnion('kind', {
+        command: {
+          terminal: text,
+          host: text,
+          command: text,
+          queue: text,
+          skipsSeconds: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(60))),
+        },
+        'add-node': { terminal: text, role: v.picklist(['manager', 'worker']), machine: v.optional(text) },
+      }),
+    ),
+    continues: v.optional(flag),
+  }).answers<{ result: ButtonResult; eventCount: number }>(),
+  /** `timeout` is in virtual seconds. */
+  run: call({
+    host: text,
+    command: text,
+    columns: v.optional(terminalSize),
+    timeout: v.optional(nonNegative),
+  }).answers<{ result: RunResult }>(),
+  request: call({
+    host: text,
+    request: typed<ApiRequest>(
+      v.looseObject({
+        method: v.picklist(['GET', 'HEAD', 'POST', 'PUT', 'DELETE']),
+        path: text,
+        query: v.optional(stringRecord),
+        headers: v.optional(stringRecord),
+      }),
+    ),
+  }).answers<{ response: ApiResponse }>(),
+  fault: call({ fault, continues: v.optional(flag) }).answers<{ result: FaultResult }>(),
+  /**
+   * A request of the page's browser window. `channel` identifies the connection in later messages. The result is null
+   * if the page cancelled the request first.
+   */
+  browse: call({
+    channel: integer(),
+    connect: typed<ConnectCall>(
+      v.looseObject({
+        kind: v.literal('connect'),
+        target: v.looseObject({ host: text, port, protocol: v.picklist(['tcp', 'udp', 'icmp']) }),
+        request: v.looseObject({
+          protocol: v.picklist(['http', 'text']),
+          method: text,
+          path: text,
+          host: text,
+          headers: stringRecord,
+          body: text,
+          tls: v.optional(v.looseObject({ serverName: text, trusted: v.nullable(text), nowMs: finite })),
+        }),
+        timeoutMs: timeout,
+        hold: v.optional(flag),
+        idleMs: v.optional(timeout),
+        firstAddressOnly: v.optional(flag),
+      }),
+    ),
+  }).answers<{ result: CallResult | null }>(),
+  'load-start': call({
+    order: typed<LoadOrder>(
+      v.looseObject({
+        targets: v.array(v.looseObject({ host: text, port })),
+        path: text,
+        perSecond: finite,
+        rushHour: v.optional(
+          v.object({
+            service: text,
+            calmRate: v.pipe(finite, v.minValue(0), v.maxValue(1000)),
+            route: v.optional(webRoute),
+          }),
+        ),
+        web: v.optional(v.array(webRoute)),
+        timeoutMs: timeout,
+        ambient: v.optional(v.literal(true)),
+        visitors: v.optional(flag),
+      }),
+    ),
+    continues: v.optional(flag),
+    beginsRushHour: v.optional(flag),
+  }).answers<{ id: number }>(),
+  'load-stop': call({ id: integer(), continues: v.optional(flag) }),
+  /** A question about a file that is open in an editor. The answer is null if the editor has been closed meanwhile. */
+  editor: call({
+    editor: integer(),
+    question: typed<EditorQuestion>(
+      taggedUnion('ask', {
+        save: { text, name: v.optional(text) },
+        check: { text, name: text },
+        complete: { text, name: text, at: integer() },
+      }),
+    ),
+  }).answers<{ answer: EditorAnswer | null }>(),
+  /** Returns the snapshot. `of` asks for an earlier one, of this or another branch, without seeking there. */
+  snapshot: call({
+    of: v.optional(
+      typed<Pick<Snapshot, 'now' | 'eventCount'> & { branch?: number }>(
+        only({ now: finite, eventCount: integer(), branch: v.optional(integer()) }),
+      ),
+    ),
+  }).answers<{ snapshot: Snapshot }>(),
+  /** The settings of the shown simulation. */
+  inventory: call({}).answers<{ inventory: Inventory }>(),
+  'debug-info': call({ host: text, container: text }).answers<DebugInfo>(),
+  /** The time and event count of the snapshot, without its rows. */
+  moment: call({}).answers<Pick<Snapshot, 'now' | 'eventCount'> & Pick<TimeState, 'storyMs'>>(),
+  advance: call({ seconds: v.pipe(v.number(), v.minValue(0)) }).answers<{ result: AdvanceResult }>(),
+  /** Advances until a stop condition holds or is met, for at most `seconds`. */
+  'wait-for': call({ condition: text, seconds: nonNegative }).answers<{ isMet: boolean }>(),
+  step: call({}).answers<{ event: TraceEvent | null }>(),
+  /** Pauses at the previous or next stop of a beat, up to `bound`. From the live end, `next` advances time. */
+  'step-beat': call({ direction: v.picklist(['previous', 'next']), bound: v.optional(nonNegative) }).answers<{
+    at: Micros;
+  }>(),
+  /** While paused: advances as far as playing would in `ms`, however long that takes, but not beyond `until`. */
+  'play-frame': call({ ms: v.pipe(finite, v.minValue(0), v.maxValue(1000)), until: v.optional(nonNegative) }).answers<{
+    at: Micros;
+  }>(),
+  /** Seeks to a target and pauses there. `startsOver` also begins a branch there, without announcing it. */
+  look: call({
+    target: typed<LookTarget>(
+      v.union([
+        v.picklist(['back', 'command', 'now']),
+        only({ at: finite, upTo: v.optional(integer()) }),
+        only({ event: integer() }),
+        only({ before: integer() }),
+      ]),
+    ),
+    startsOver: v.optional(flag),
+  }).answers<{ at: Micros }>(),
+  /**
+   * Plays the story of a request that was sent by the moment shown, or with `ms` pauses there. Play, `step-beat` and
+   * `play-frame` then move through the story. Any other move in time, a command or an input ends it.
+   */
+  follow: call({
+    request: typed<RequestRef>(v.object({ flow: nonNegative, sentAt: nonNegative, copyOf: v.optional(text) })),
+    ms: v.optional(nonNegative),
+  }).answers<{ isFound: boolean }>(),
+  /** Pauses at this time of the followed request's story. Null ends it, at the moment that was shown before. */
+  'seek-story': call({ ms: v.nullable(nonNegative) }),
+  /** The user's latest request by the moment shown, however old it is. */
+  'typed-request': call({}).answers<{ typed: TypedRequest | null }>(),
+  branch: call({ id: integer() }),
+  /** Undoes the last action, unless it began before the event `floor`. */
+  undo: call({ floor: v.optional(integer()) }).answers<{ action: UserAction | null }>(),
+  /** Puts back what the last Undo has cut off. The action is null if there was nothing to do. */
+  redo: call({}).answers<{ action: UserAction | null }>(),
+  /** Starts a comparison with a shared clock. The other side is shown through a port of its own (`beside`). */
+  compare: call({ with: typed<CompareWith>(v.union([only({ branch: integer() }), only({ link: text })])) }),
+  'compare-end': call({}),
+  /** Commands, faults and load are sent to both sides from now on, or to one only. */
+  'compare-both': call({ on: flag }),
+  /** Replaces the breakpoints (`worker/playback/stop-conditions.ts`). */
+  'stop-at': call({ conditions: v.array(text) }),
+  /** Lists events. With `isWhole`, they include those after the time that is shown. */
+  events: call({
+    from: v.optional(finite),
+    limit: v.optional(finite),
+    object: v.optional(text),
+    isWhole: v.optional(flag),
+  }).answers<{ events: TraceEvent[] }>(),
+  /** Finds why a task is not on a node and what would bring it there, using copies of the shown simulation. */
+  'make-fit': call({ task: text, machine: text }).answers<{ fit: Fit | null }>(),
+  /**
+   * Runs the failure test on copies of the shown simulation. Time stands still meanwhile. The report is null if the
+   * test was cancelled.
+   */
+  'failure-test': callWith<FailureTestOptions>({
+    maxOutage: v.optional(v.pipe(v.number(), v.minValue(0))),
+    failOn: v.optional(v.picklist(['error', 'risk'])),
+  }).answers<{ report: FailureReport | null }>(),
+  /** The files that a problem's fix in the latest failure test changes, as they were tested and with the fix. */
+  'fixed-files': call({ problem: text }).answers<{ before: Record<string, string>; after: Record<string, string> }>(),
+  /**
+   * Answers a question on copies, while time goes on. With a `ticket`, it posts `what-if-progress`, and `what-if-stop`
+   * cancels it, as it does the next two calls. Then the result is null.
+   */
+  'what-if': call({ question: typed<Question>(questionSchema), ticket: v.optional(integer()) }).answers<{
+    answer: Answer | null;
+  }>(),
+  'what-if-circumstances': call({ question: typed<Question>(questionSchema) }).answers<{
+    circumstances: Circumstances | null;
+  }>(),
+  /** Shows one or two runs on a shared clock, each through a port of its own (`beside`). No dots end that. */
+  'what-if-watch': call({
+    question: typed<Question>(questionSchema),
+    dots: typed<readonly RunRef[]>(dotsSchema),
+  }).answers<{
+    watched: { span: WatchedSpan; run: Run }[] | null;
+  }>(),
+  /** The actions up to the playhead that a question can be about, the latest first. */
+  'what-if-actions': call({}).answers<{ actions: Repeatable[] }>(),
+  /** Tries one of a lesson's checks on a copy of the shown simulation. */
+  try: call({ check: anyObject }).answers<{ verdict: Verdict }>(),
+  /** Plays a lesson's actions on a copy of the shown simulation, to see whether all these checks then hold. */
+  rehearse: call({ actions: v.array(text), checks: v.array(anyObject) }).answers<{ completes: boolean }>(),
+  /** Lists the files of the disks that have changed. */
+  'list-files': call({}).answers<{ files: SavedFile[] }>(),
+  /** The command line that keeps a host's terminal busy, or null if it shows its prompt. */
+  'running-command': call({ host: text }).answers<{ command: string | null }>(),
+  /**
+   * Writes such files back without overwriting any. With `inPlace`, they keep their paths where that is safe. `moved`
+   * has the `host:path` of each file that got another path.
+   */
+  'return-files': call({
+    files: typed<SavedFile[]>(v.array(v.object({ host: text, path: v.pipe(text, v.startsWith('/')), text: text }))),
+    inPlace: flag,
+  }).answers<{ moved: string[] }>(),
+  /**
+   * Builds the cluster of a graded challenge, a `Challenge` of `course/grading`. The running cluster does not change.
+   * `file` is a session file.
+   */
+  'prepare-challenge': call({ challenge: anyObject, seed: v.pipe(v.number(), v.safeInteger()) }).answers<{
+    file: string;
+  }>(),
+  /**
+   * Records the shown run of a graded challenge. The recording is null if the shown moment does not descend from the
+   * start of a challenge.
+   */
+  'record-challenge': call({
+    hints: v.number(),
+    metAt: v.optional(v.number()),
+    /** With it, the masked recording is graded before it is returned. */
+    challenge: v.optional(v.unknown()),
+    published: v.optional(v.unknown()),
+    /** The private values that may leave. If the grade needs others, all are named and nothing is recorded. */
+    keptNames: v.optional(texts),
+  }).answers<{ recording: ChallengeRecording | null; needed?: string[] }>(),
+  /**
+   * Replays a recording against a challenge. The running cluster does not change. A text is the reason why it cannot be
+   * replayed.
+   */
+  'replay-challenge': call({
+    challenge: anyObject,
+    recording: typed<ChallengeRecording>(v.object({ link: text, metAt: v.optional(v.number()), seal: text })),
+    withSession: v.optional(flag),
+  }).answers<{
+    replay: ChallengeReplay | string;
+  }>(),
+  /** Plays a lesson file in clusters of its own. The problems are null if `cancel-playtest` has named this `run`. */
+  playtest: call({ run: text, file: text }).answers<{ problems: LessonProblem[] | null }>(),
+  /** Plays a `SheetDocument` in a cluster of its own, and posts `sheet-verdict`. `cancel-playtest` ends it early. */
+  'try-sheet': call({ run: text, document: anyObject }).answers<{ isComplete: boolean }>(),
+  /** Writes a text file, with its folders and a final newline. The path is relative to the terminal's directory. */
+  'save-file': call({ host: text, path: text, text: text }).answers<{ failure: string | null }>(),
+  /** Reads a file by the same kind of path. `text` is null if there is none. */
+  'read-file': call({ host: text, path: text }).answers<{ text: string | null }>(),
+  /** As `save-file`, but leaves the files alone that the host has. */
+  'supply-files': call({ host: text, files: v.record(text, text) }).answers<{ written: number }>(),
+  /** `command` is the last one that the page has typed on the host. */
+  'trace-command': call({ host: text, command: text }).answers<{ trace: CommandTrace }>(),
+  'cancel-playtest': call({ run: text }).answers<{ wasRunning: boolean }>(),
+  /** Repeats an experiment of the latest failure test in a branch of the cluster, and plays it. */
+  'watch-experiment': call({ id: text }),
+  /** Reads stack files or docker output. The running cluster does not change. */
+  'read-import': callWith<ImportRequest>(importRequest).answers<{ plan: ImportPlan }>(),
+  /** Tries on a copy of the cluster which requests reach the applications behind its proxies. */
+  'proxied-routes': call({}).answers<{ routes: ProxiedRoute[] }>(),
+  /** The scenario's files that the user has changed on a host, each in its latest version. */
+  'edited-files': call({}).answers<{ files: Record<string, string>; undeployed: string[] }>(),
+  /** Deploys a stack onto the running cluster, and supplies what it lacks. */
+  deploy: callWith<DeployRequest>({
+    paths: v.pipe(v.array(text), v.nonEmpty()),
+    local: v.optional(only(importRequest)),
+    name: v.optional(text),
+    env: v.optional(variables),
+    choices: v.optional(stringRecord),
+  }).answers<{ deployment: Deployment }>(),
+  /**
+   * Encodes the shown time as a link and a file, with the view (`lens`) and the bookmarks up to then. `link` is the
+   * part of the URL that follows `#s=`, and `file` is the same session as JSON. `published` is the lesson or sheet
+   * that someone else wrote, and `needed` names the private values whose placeholders change what happens.
+   */
+  share: call({
+    lens: text,
+    marks: v.optional(marks),
+    privateValues: v.optional(v.union([flag, v.literal('needed')])),
+    published: v.optional(v.unknown()),
+    screen: v.optional(typed<SharedScreen>(screenSchema)),
+  }).answers<{
+    link: string;
+    file: string;
+    at: Micros;
+    inputs: number;
+    hash: string;
+    contents?: SharedItem[];
+    needed?: string[];
+  }>(),
+  /** Takes the cluster's private values out of the texts of a JSON value. */
+  mask: call({
+    value: v.nonOptional(v.unknown()),
+    as: v.picklist(MASKED_AS),
+    published: v.optional(v.unknown()),
+  }).answers<{ value: unknown }>(),
+  /**
+   * Opens saved work. `otherwise` is loaded if that fails and no cluster is loaded yet. `failure` is why it could not
+   * be opened, or null on success.
+   */
+  open: call({
+    moment: typed<SessionSource>(
+      v.union([only({ link: text }), only({ file: text }), only({ kept: v.array(text) }), only({ copy: text })]),
+    ),
+    otherwise: v.optional(start),
+    clients: v.optional(typed<OpeningClients>(v.union([flag, v.literal('visitors')]))),
+  }).answers<{
+    failure: string | null;
+    lens: string | null;
+    hash: string;
+    marks?: readonly SavedBookmark[];
+    screen?: SharedScreen | undefined;
+    kept?: AutosaveOutcome;
+    /** The source, if its replay was cancelled. */
+    cancelled?: SessionSource;
+    /** If nothing was opened: whether there was a cluster before, which has stayed as it was. */
+    keepsCluster?: boolean;
+    /** The files of an item that could not be opened. */
+    rescued?: readonly SavedFile[];
+    /** How the replay compares with what was saved. Absent if nothing was opened. */
+    replay?: ReplayReport;
+  }>(),
+  /** Says whether nothing has been done in the cluster of a link or file, without opening it. */
+  'is-unused': call({
+    moment: typed<{ link: string } | { file: string }>(v.union([only({ link: text }), only({ file: text })])),
+  }).answers<{ isUnused: boolean }>(),
+  /**
+   * Turns autosave on. `kept` is false for a served cluster.
+   * `besideNewer` is true if the default database belongs to a newer version.
+   */
+  keep: call({}).answers<{ kept: boolean; besideNewer: boolean }>(),
+  /** Leaves the cluster's autosave entry as it is, and continues in a new one. */
+  'keep-copy': call({}),
+  /** Lists the autosave entries, exports one as text, or deletes one. */
+  kept: call({
+    ask: typed<'list' | { text: string } | { drop: string }>(v.union([text, v.record(text, text)])),
+  }).answers<{ list: AutosaveSummary[]; text: string | null }>(),
+};
