@@ -1,5 +1,6 @@
 /** `base64`, and `openssl` with its related commands: `rand`, `base64`, `dgst`, `version`. */
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { noteDrawn } from '../../lib/drawn-values.ts';
 import { bytesOf, textOf } from '../../lib/text/bytes.ts';
 import type { HostContext } from '../process.ts';
 import { md5, sha1, sha256, sha512 } from './checksums.ts';
@@ -135,9 +136,12 @@ function rand(process: HostToolProcess, args: readonly string[]): number {
     return 1;
   }
   const bytes = randomBytes(process.host, count);
-  if (args.includes('-hex'))
-    process.stdout.write(`${bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('')}\n`);
-  else if (args.includes('-base64')) process.stdout.write(wrapped(encodeBase64(bytes), OPENSSL_WIDTH));
+  const print = (text: string): void => {
+    noteDrawn(text.trim());
+    process.stdout.write(text);
+  };
+  if (args.includes('-hex')) print(`${bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('')}\n`);
+  else if (args.includes('-base64')) print(wrapped(encodeBase64(bytes), OPENSSL_WIDTH));
   else process.stdout.write(String.fromCharCode(...bytes.map((byte) => byte & 0x7f)));
   return 0;
 }

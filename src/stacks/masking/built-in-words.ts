@@ -48,47 +48,48 @@ authorization auto_increment autolock availability available avg_ttl await await
 backends background bank_token base64 before behind belongs ben big billing bin binary_remote_addr bind bind-tools
 bind-utils bind9-dnsutils bind9-host birch31 blank blog blog-app blog.test blogstack blogstack_app blogstack_db
 blogstack_db-data blue body body_bytes_sent books bootstrap-server both box break bretfisher bridge bridge-utils
-broken browser build build-arg build_hash build_snapshot build_timestamp busybox-httpd button bytes ca-certificate
-ca-certificates ca.rotation.completed ca.rotation.started cable cable-cut cable-mend cache cache.1 call_every called
-calls can candidate cannot caption cards cat cedar19 certificate cgi-bin challenge change chat check checks chmod
-chooses clickhouse clickhouse-server client client-fin client_body clients close closed.html cluster cluster-enabled
-cluster-id cluster_address cluster_enabled cluster_formation cluster_name cluster_uuid cockroach-data cockroachdb
-colour command committed complete completed compose compose-file compose.yaml condition config config-add config-rm
-config.delivered config.removed config_file configs conflicting connect connect-timeout connected_slaves connection
-connects console.log const constraint constraint-add constraint-rm constraints consul container container-crash
-container-label container-label-add container.exited container.health container.started container_name containers
-contains content-length content-type content_type continue controllers cookie cookie-jar copies core cores count
-counts cp-server cp-zookeeper cpu crash_after create created crown crt-base crt-list crt-store curl customer customers
-customers-v2 customers_db cypher-shell czf da-f daemon daemon-pause daemon-restart daemon-resume daemon-start
-daemon-stop daemon.paused daemon.started daemon.stopped data data-ascii data-binary data-field data-live data-raw
-data-swarm data-urlencode data-width data_dir data_directory data_file_directories database database_dir datalogdir
-day db-data db_pass db_pass2 dbfilename dead debian_version debug decided decisions default-authentication-plugin
-default-character-set default-crt default-mysql-client default-path default-server default.conf.template
-default_backend default_type defaultdatadir defaults_file defined-application defined-failures del-header delay demo
-demo-customers demo-gateway demo-invoices demo-products demo-webapp demo_api-gateway demo_customers demo_customers_db
-demo_default demo_invoices demo_invoices_db demo_products demo_products_db demo_viz demo_webapp demote denied
-deny_status dependencies depends_on deploy deploy.placement desired desired-state dev development device dig digest
-disk disk-lost disk.swarm-restored dns dnsrr docker docker-compose.yml docker-entrypoint docker-entrypoint-initdb
-docker-machine docker-php-entrypoint docker-socket-proxy docker.sock docker_gwbridge docker_process_sql dockerfile
-dockersamples document_uri does done down dpkg-query dport drain draw driver driver_opts drupal drupal_config dry-run
-dst dst_port dumb-init dump-header dynamic-cookie-key each early_hints east echo echo-all eclipse-mosquitto edge edit
-elasticsearch else email-alert embair empties enable_feature encrypted endpoint-mode engine_path entry entrypoint
-entrypoints entrypoints.web.address env env-add env-rm environment err error_page escape-html escapeHtml establishing
-etc eth0 ever everything example examples examplevotingapp_result examplevotingapp_vote examplevotingapp_worker exec
-exit exit_code expect expire-logs-days exportfs exports express express.json express.urlencoded ext4 external
-external-check extra-addons fail-with-body fail_timeout failed failedRequests failureTest failure_action false fast
-fastcgi_pass faults fcgi-app field figure file file-format file-server files filter find first first-swarm fnT follow
-follower food for force force-new-cluster force-persist foreground forever form format forwardfor frR fragile.yml
-fresh from from-slot-1 front frontend function further-programs get getent gethostname gettext-base getting-started
-ghost global global-job goals gossip gossip.member.failed gpu grafana-cli grant granted green grep
-group_replication_group_name grpc-proxy happened haproxy-alpine haproxy-debian haproxy-ubuntu has have head health
-health-cmd health-interval health-retries health-start-period health-timeout healthcheck healthy hears-leader held
-hello hello-world hello.yml here here-document hex hide hints history hit-counter hkP host hostname hostregexp hosts
-hpU html http http-check http-cookies http-errors http-keep-alive http-re http-request http-response http_auth
-http_code http_referer http_user_agent httpd httpd-foreground httpd-tools hungUp i386 icmp_seq ignore-persist ignores
-image images in-addr incident-18-easy incomplete incr index.html inetutils-ping infinity info information_schema
-ingress init init-addr init-and-join initial_cluster inner input input.fault inside inspect install install-drupal.sh
-install.php insufficient interfaces interval into invalid invalid_header invoice invoices invoices_db ip_hash iptables
+briefConnections broken browser build build-arg build_hash build_snapshot build_timestamp busybox-httpd button bytes
+ca-certificate ca-certificates ca.rotation.completed ca.rotation.started cable cable-cut cable-mend cache cache.1
+call_every called calls can candidate cannot caption cards cat cedar19 certificate cgi-bin challenge change chat check
+checks chmod chooses clickhouse clickhouse-server client client-fin client_body clients close closed.html cluster
+cluster-enabled cluster-id cluster_address cluster_enabled cluster_formation cluster_name cluster_uuid cockroach-data
+cockroachdb colour command committed complete completed compose compose-file compose.yaml condition config config-add
+config-rm config.delivered config.removed config_file configs conflicting connect connect-timeout connected_slaves
+connection connects console.log const constraint constraint-add constraint-rm constraints consul container
+container-crash container-label container-label-add container.exited container.health container.started container_name
+containers contains content-length content-type content_type continue controllers cookie cookie-jar copies core cores
+count counts cp-server cp-zookeeper cpu crash_after create created crown crt-base crt-list crt-store curl customer
+customers customers-v2 customers_db cypher-shell czf da-f daemon daemon-pause daemon-restart daemon-resume
+daemon-start daemon-stop daemon.paused daemon.started daemon.stopped data data-ascii data-binary data-field data-live
+data-raw data-swarm data-urlencode data-width data_dir data_directory data_file_directories database database_dir
+datalogdir day db-data db_pass db_pass2 dbfilename dead debian_version debug decided decisions
+default-authentication-plugin default-character-set default-crt default-mysql-client default-path default-server
+default.conf.template default_backend default_type defaultdatadir defaults_file defined-application defined-failures
+del-header delay demo demo-customers demo-gateway demo-invoices demo-products demo-webapp demo_api-gateway
+demo_customers demo_customers_db demo_default demo_invoices demo_invoices_db demo_products demo_products_db demo_viz
+demo_webapp demote denied deny_status dependencies depends_on deploy deploy.placement desired desired-state dev
+development device dig digest disk disk-lost disk.swarm-restored dns dnsrr docker docker-compose.yml docker-entrypoint
+docker-entrypoint-initdb docker-machine docker-php-entrypoint docker-socket-proxy docker.sock docker_gwbridge
+docker_process_sql dockerfile dockersamples document_uri does done down dpkg-query dport drain draw driver driver_opts
+drupal drupal_config dry-run dst dst_port dumb-init dump-header dynamic-cookie-key each early_hints east echo echo-all
+eclipse-mosquitto edge edit elasticsearch election election-spread else email-alert embair empties enable_feature
+encrypted endpoint-mode engine_path entry entrypoint entrypoints entrypoints.web.address env env-add env-rm
+environment err error_page escape-html escapeHtml establishing etc eth0 ever everything example examples
+examplevotingapp_result examplevotingapp_vote examplevotingapp_worker exec exit exit_code expect experiment
+expire-logs-days exportfs exports express express.json express.urlencoded ext4 external external-check extra-addons
+fail-with-body fail_timeout failed failedRequests failureTest failure_action false fast fastcgi_pass faults fcgi-app
+field figure file file-format file-server files filter find first first-swarm fnT follow follower food for force
+force-new-cluster force-persist foreground forever form format forwardfor frR fragile.yml fresh from from-slot-1 front
+frontend function further-programs get getent gethostname gettext-base getting-started ghost global global-job goals
+gossip gossip.member.failed gpu grafana-cli grant granted green grep group_replication_group_name grpc-proxy happened
+haproxy-alpine haproxy-debian haproxy-ubuntu has have head health health-cmd health-interval health-retries
+health-start-period health-timeout healthcheck healthy hears-leader held hello hello-world hello.yml here
+here-document hex hide hints history hit-counter hkP host hostname hostregexp hosts hpU html http http-check
+http-cookies http-errors http-keep-alive http-re http-request http-response http_auth http_code http_referer
+http_user_agent httpd httpd-foreground httpd-tools hungUp i386 icmp_seq ignore-persist ignores image images in-addr
+incident-18-easy incomplete incr index.html inetutils-ping infinity info information_schema ingress init init-addr
+init-and-join initial_cluster inner input input.fault inside inspect install install-drupal.sh install.php
+insufficient interfaces interval into invalid invalid_header invoice invoices invoices_db ip_hash iptables
 iputils-ping isVolatile is_args isolated item its itself jar java jenkins_home join join-token join_cluster json
 kafka-broker-api-versions kafka-cluster kafka-server-start kafka-topics keep-alive keepalive_timeout keeps keepsData
 key key.txt key1 key2 kibana-docker kill kind label label-add label-rm lacks language-packages larch64 large-prefix
@@ -98,33 +99,33 @@ links-mend linux list listen listening live load-server-state-from-file load_dot
 loans local local-config local_ip local_port localhost location locked locks log log-behind log-forward log-hash
 log-mismatch log-profile log-up-to-date log_format login logs long look loop losing loss lost lucene_version machine
 machine-create machine-remove machine.power-off machine.power-on machines mail mail_token main-shell main-stderr
-main-stdout make manage manager manager-token manager.started manager.unlock-key managers maple77 mariadb-admin
-mariadb-client mariadb-cluster mariadb-dump mariadb-galera mark max max-age max-args max-concurrent max-time max_conns
-max_fails max_local_storage_nodes max_replicas_per_node maxmemory-policy maxmemory_policy meanwhile media memory
-memory-hog mesh mesh-and-proxy messages method metrics microservices migrate min minutes missing mkdir mnesia_base
-mnesia_dir mode mongo-express monitor-uri months mosquitto_passwd mosquitto_pub mosquitto_sub mount mount-add mountAt
-moves mssql-server-linux mtu mydrupal mypass mysql mysql-client mysql-native-password mysql.createPool mysql2
-mysqladmin mysqld mysqli_real_connect name names names-and-vips nameserver nats-server needs net net-tools
-netcat-openbsd netcat-traditional netshoot network network-add network-rm network.created networks new new.tgz
-newTemplate new_cluster newcomer next nexus-data nfs nfs4 nginx nginx-debug nicolaka nmap-ncat no-align
+main-stdout make manage manager manager-token manager.started manager.unlock-key managers managers-table maple77
+mariadb-admin mariadb-client mariadb-cluster mariadb-dump mariadb-galera mark max max-age max-args max-concurrent
+max-time max_conns max_fails max_local_storage_nodes max_replicas_per_node maxmemory-policy maxmemory_policy meanwhile
+media memory memory-hog mesh mesh-and-proxy messages method metrics microservices migrate min minutes missing mkdir
+mnesia_base mnesia_dir mode mongo-express monitor-uri months mosquitto_passwd mosquitto_pub mosquitto_sub mount
+mount-add mountAt moves mssql-server-linux mtu mydrupal mypass mysql mysql-client mysql-native-password
+mysql.createPool mysql2 mysqladmin mysqld mysqli_real_connect name names names-and-vips nameserver nats-server needs
+net net-tools netcat-openbsd netcat-traditional netshoot network network-add network-rm network.created networks new
+new.tgz newTemplate new_cluster newcomer next nexus-data nfs nfs4 nginx nginx-debug nicolaka nmap-ncat no-align
 no-auth-warning no-buffer no-cache no-check-certificate no-clobber no-healthcheck no-keepalive no-password
-no-progress-meter no-proxy no-psqlrc no-raw no-resolve-image no-run-if-empty no-verbose no_root_squash nobody node
-node-exporter node-heartbeat node.hostname node.joined node.labels node.labels.cards node.labels.disk node.labels.gpu
-node.labels.proxy node.labels.rack node.labels.region node.labels.storage node.labels.votes node.platform.os node.role
-node1 node2 node3 node4 node5 node6 node7 node8 node_exporter nodes noeviction non-empty non-terminated non-zero
-non_idempotent none nosuchtag not notes notes-web notes.yml notes_db notes_inner notes_web nothing npm nslookup null
-num_connects num_redirects num_retries number_of_nodes octet-stream odd-numbers off old old-web omit on-failure
-on-node-failure once one only open open.html opensearch openssl opt order orders os-release other out outer
-output-document overlay overview own-page package.json packet packet.answered packet.failed page page2 panels paper
-parallelism parse-resolv-conf parseInt partition pass pass_v1 pass_v2 pass_v3 password password-stdin path pathprefix
-pathregexp pause paused pay pay_key pcedar19 pcre2_compile peer pending perSecond percona-server-mongodb
-percona-xtradb-cluster performance_schema perl_set pets pexample pg_ pg_basebackup pg_ctl pg_ctlcluster pg_database
-pg_dump pg_dumpall pg_hba pg_isready pg_restore pgsql pgvecto-rs php-fpm php_uname phpmyadmin ping placement
-placement-pref placement-pref-add plain platform pm2-runtime pmaple77 poll pool pool.query port port-close port-open
-portainer-ce portainer-ee portal ports post post-data post_action postgres postgresql postgresql-client
-postgresql-repmgr posts posts.map power power-off power-on preVote predict preferences preferred_lft pretty
-primary_conninfo printed printf private private-app probe problems process.env process.exit process.on procps-ng
-product production products products_db profile progress-bar prom prometheus promise promote providers.swarm
+no-progress-meter no-proxy no-psqlrc no-raw no-resolve-image no-run-if-empty no-verbose noOwnPages no_root_squash
+nobody node node-exporter node-heartbeat node.hostname node.joined node.labels node.labels.cards node.labels.disk
+node.labels.gpu node.labels.proxy node.labels.rack node.labels.region node.labels.storage node.labels.votes
+node.platform.os node.role node1 node2 node3 node4 node5 node6 node7 node8 node_exporter nodes noeviction non-empty
+non-terminated non-zero non_idempotent none nosuchtag not notes notes-web notes.yml notes_db notes_inner notes_web
+nothing npm nslookup null num_connects num_redirects num_retries number_of_nodes octet-stream odd-numbers off old
+old-web omit on-failure on-node-failure once one only oom_score_adj open open.html opensearch openssl opt order orders
+os-release other out outer output-document overlay overview own-page package.json packet packet.answered packet.failed
+page page2 panels paper parallelism parse-resolv-conf parseInt partition pass pass_v1 pass_v2 pass_v3 password
+password-stdin path pathprefix pathregexp pause paused pay pay_key pcedar19 pcre2_compile peer pending perSecond
+percona-server-mongodb percona-xtradb-cluster performance_schema perl_set pets pexample pg_ pg_basebackup pg_ctl
+pg_ctlcluster pg_database pg_dump pg_dumpall pg_hba pg_isready pg_restore pgsql pgvecto-rs php-fpm php_uname
+phpmyadmin ping placement placement-pref placement-pref-add plain platform pm2-runtime pmaple77 poll pool pool.query
+port port-close port-open portainer-ce portainer-ee portal ports post post-data post_action postgres postgresql
+postgresql-client postgresql-repmgr posts posts.map power power-off power-on preVote predict preferences preferred_lft
+pretty primary_conninfo printed printf private private-app probe problems process.env process.exit process.on
+procps-ng product production products products_db profile progress-bar prom prometheus promise promote providers.swarm
 providers.swarm.exposedByDefault proxy proxy.conf proxy_add_x_forwarded_for proxy_connect_timeout proxy_hide_header
 proxy_host proxy_next_upstream proxy_pass proxy_protocol proxy_read_timeout proxy_set_header prune psql ptulip42
 public publish publish-add publish-rm publish_address published published-port pull pulls push puts puzzle
@@ -147,8 +148,8 @@ secret secret-add secret-rm secret.created secret.delivered secret.removed secre
 send-name-header sends sent seq server server-fin server-response server-template server.js server_addr server_name
 server_port server_protocol serves service service.created service.removed service.rolled-back
 service.update.completed service.update.rolled-back service.updated services session sessions set set-cookie
-set-header set-path setup sfnT sha256 share shared shift shop shop.test short show show-error shutdown simulator
-single-transaction site site-web site.yml site_cache site_hello site_name site_web sites six size_download
+set-header set-path setting setup sfnT sha256 share shared shift shop shop.test short show show-error shutdown
+simulator single-transaction site site-web site.yml site_cache site_hello site_name site_web sites six size_download
 skip-column-names skip-host-cache sleep slot slow-start slow_start small smtp_pass snapshot-interval sock socket-proxy
 solr-foreground solr-precreate solution somebody sort source spare spider split-vote split_clients spotlight spread
 sql sql.sh src srv ssd ssh ssh-keygen ssl-f-use ssl-load-extra-del-ext ssl_certificate ssl_certificate_key ssl_client

@@ -6,7 +6,7 @@ const WORD = /(?:\\[nrt]|\x1b\[[?\d;]*[A-Za-z])|([^\s\p{Cc}"'`=,;&|()<>[\]{}:/@?
 const PLAIN = /^(\p{Lu}?\p{Ll}{1,9}|\p{Lu}{1,10}|\p{Lo}{1,10})$/u;
 /** A quantity, a duration, a version such as `v2`, or a date's `01T12`. */
 const NUMBER =
-  /^(\d{1,15}([kmgt]i?b?|[bx]|[nuµm]?s|px|r?em|pt|v[hw]|st|nd|rd|th|Z)?|(\d+[dhms])+|[a-z]\d{1,2}|\d\dT\d\d)$/i;
+  /^(0+|\d{1,15}([kmgt]i?b?|[bx]|[nuµm]?s|px|r?em|pt|v[hw]|st|nd|rd|th|Z)?|(\d+[dhms])+|[a-z]\d{1,2}|\d\dT\d\d)$/i;
 const FLAG = /^(--?[a-z]+(?:[.-][a-z]+\d?)*|-[a-zA-Z]{1,5}\d{0,4}|-X[a-z]{2,3}\d+[kmgKMG])$/;
 /** A host or a file. */
 const DOTTED = /\.([a-z]{2,4}|local|localhost|internal|example|cloud|template|properties)$/;

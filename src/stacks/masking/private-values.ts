@@ -9,6 +9,7 @@ import { credentialsIn, withoutPublicPem } from './credentials.ts';
 import { ProjectFiles } from './file-places.ts';
 import { isIdentifier, isPlainWord, privateWordsIn, wordsOf } from './harmless-words.ts';
 import { mapPlaces, type Surroundings } from './json-places.ts';
+import { madeUpValues } from './made-up-values.ts';
 import {
   type FindOccurrences,
   occursIn,
@@ -80,9 +81,9 @@ export class PrivateValues {
   /** `material` is saved work, objects of the Engine API, or a list of such things. */
   constructor(material: unknown, options: Options = {}) {
     this.#options = options;
-    this.#published = textsIn(options.published).join('\n');
-    this.#publishedWords = new Set(wordsOf(this.#published));
     mapPlaces(material, this.#surroundings('name'), collectInto(this.places));
+    this.#published = textsIn([options.published, options.isReal ? [] : madeUpValues(this.places)]).join('\n');
+    this.#publishedWords = new Set(wordsOf(this.#published));
     const texts = (kind: Place['kind']) => this.places.filter(([, place]) => place.kind === kind);
     this.files = new ProjectFiles(
       texts('file').map(([text, { name = '' }]) => [name, text]),
@@ -174,7 +175,8 @@ export class PrivateValues {
     if (this.#options.isReal) return false;
     return (
       builtInPasswords.has(credential) ||
-      (builtInWords.has(credential) && /^[a-z]+\d+$/.test(credential)) ||
+      // Code passes a password by its variable's name.
+      (builtInWords.has(credential) && /^([a-z]+\d+|[A-Z]+(_[A-Z]+)+)$/.test(credential)) ||
       (/^SWM(TKN|KEY)-/.test(credential) && this.#names.has(credential)) ||
       occursIn(this.#published, credential)
     );

@@ -41,7 +41,7 @@ async function replacedAfter(lesson: Lesson): Promise<string[]> {
 // A talk is made of scenes.
 for (const [index, lesson] of [...courseLessons(), ...shippedScenes()].entries())
   test(`${lesson.id} (${index})`, {
-    ...longUnless(lesson.id === 'secrets-and-configs'),
+    ...longUnless(['secrets-and-configs', 'rotate-a-secret', 'reverse-proxy'].includes(lesson.id)),
     timeout: 120_000,
   }, async () => {
     expect(await replacedAfter(lesson)).toEqual([]);
