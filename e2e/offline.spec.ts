@@ -1,7 +1,6 @@
 /**
  * The page offline, from its cache after the first visit and as a single file on disk, and its content security policy.
  */
-import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect } from '@playwright/test';
@@ -59,13 +58,8 @@ test('the content security policy blocks eval and injected scripts', async ({ sw
 });
 
 test('the single-file build works from disk', async ({ swarm }) => {
-  test.setTimeout(240_000);
-  const root = join(import.meta.dirname, '..');
-  execFileSync(process.execPath, ['src/tooling/build-single.mjs', '--logLevel', 'error'], {
-    cwd: root,
-  });
   const { page } = swarm;
-  await swarm.open(`${pathToFileURL(join(root, 'dist-single', 'swarmscope.html')).href}?start=1+2`);
+  await swarm.open(`${pathToFileURL(join(import.meta.dirname, '../dist/swarmscope.html')).href}?start=1+2`);
   const terminal = await swarm.openTerminal('node1');
   await terminal.enter('docker service create -q -d --name api nginx:1.26');
   await swarm.advance(5);

@@ -31,8 +31,12 @@ async function makeHomework(swarm: SwarmPage): Promise<Locator> {
   await page.getByLabel('Title of a new assignment').fill('Homework 2');
   await button(page, 'Make an assignment').click();
   const editor = dialog(page, 'Edit the assignment');
-  await editor.getByLabel('Lesson or test to add').selectOption('test-consensus');
-  await button(editor, 'Add').click();
+  await editor.getByLabel('Instructions for students').fill('Due on Friday.\nWork alone.');
+  await editor.getByLabel('Find a lesson or test').fill('test consensus');
+  await expect(editor.getByRole('region', { name: 'Lessons and tests to add' }).getByRole('listitem')).toHaveText([
+    /^Test: Raft consensus\w.+\d min$/,
+  ]);
+  await button(editor, 'Add Test: Raft consensus').click();
   await editor.getByLabel('Id of an exercise').fill('incident-18-easy');
   await button(editor, 'Add the exercise').click();
   return editor;
@@ -57,7 +61,7 @@ test('an assignment is made, reordered and shared, and its file restores it @lon
   await code.click();
   await expect(page.locator(':fullscreen')).toHaveCount(0);
   const link = await page.getByLabel('Link to this assignment').inputValue();
-  expect(link).toMatch(/#a=[\w-]{50,250}$/);
+  expect(link).toMatch(/#a=[\w-]{50,300}$/);
   const file = await download(page);
   expect(file).toMatch(/^assignment: homework-2-[a-z]{6}$/m);
   expect(file).toContain('lesson id=test-consensus');
@@ -79,6 +83,7 @@ test('an assignment is made, reordered and shared, and its file restores it @lon
   await expect(page.getByLabel('Link to this assignment')).toHaveValue(link);
   await button(page, 'Try as a student').click();
   await expect(itemsIn(dialog(page, 'Raft'))).toHaveCount(3);
+  await expect(page.getByRole('region', { name: 'Instructions' })).toHaveText('Due on Friday.\nWork alone.');
 });
 
 test('an edit of a shared assignment is confirmed, or made in a copy @long', async ({ swarm }) => {

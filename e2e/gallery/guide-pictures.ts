@@ -40,10 +40,11 @@ export const GUIDE_PICTURES: Record<string, Arrange> = {
     await page.getByLabel('Title of a new assignment').fill('Homework 2');
     await press(page, 'Make an assignment');
     const editor = page.getByRole('dialog', { name: 'Edit the assignment' });
-    for (const id of ['leader-dies', 'test-consensus']) {
-      await editor.getByLabel('Lesson or test to add').selectOption(id);
-      await press(editor, 'Add');
+    for (const title of ['The leader dies', 'Test: Raft consensus']) {
+      await editor.getByLabel('Find a lesson or test').fill(title);
+      await press(editor, `Add ${title}`);
     }
+    await editor.getByLabel('Find a lesson or test').fill('raft');
     await editor.getByLabel('Id of an exercise').fill('incident-18-easy');
     await press(editor, 'Add the exercise');
     await editor.getByRole('button', { name: 'Remove Troubleshooting 18' }).waitFor();

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { ensurePackages, root } from './ensure.mjs';
 import { ensurePage, LOCAL_SITE, serveLocalSite } from './site/local-site.mjs';
 import { serveFolder } from './site/side-folders.mjs';
+import { serveSingleFile } from './site/single-file.mjs';
 
 const USAGE = `usage: npm start     serves the page, and builds it first if its source has changed
        npm run dev   serves the source, and reloads the page when you save
@@ -50,6 +51,7 @@ const sideFolders = [
     const { Reading } = await import('./reading/render-reading.mjs');
     return new Reading().file;
   }),
+  serveSingleFile(),
 ];
 
 async function serveSource() {

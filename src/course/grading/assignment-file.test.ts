@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { readAssignment, slugOf, writeAssignment } from './assignment-file.ts';
+import { slugOf } from '../../lib/slug.ts';
+import { readAssignment, writeAssignment } from './assignment-file.ts';
 
 const lesson = '---\ntitle: Über Raft\n---\n\n## One\n\n````text\n```\n````\n';
 const course = (id) => (id === 'stack' ? lesson : undefined);

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { stringify } from 'yaml';
+import { slugOf } from '../../lib/slug.ts';
 import { readLessonFile } from '../format/lesson-formats.ts';
 import { idSchema } from '../format/lesson-id.ts';
 import { formatVersion, list, name } from '../format/lesson-schema.ts';
@@ -9,11 +10,16 @@ import { BadLesson, LessonMistake } from '../format/markdown/mistake.ts';
 import { lineCount } from '../format/markdown/read-blocks.ts';
 import { FRONT_MATTER } from '../format/markdown/read-markdown.ts';
 import { readYaml } from '../format/markdown/read-yaml.ts';
-import { type Assignment, type CourseSource, lessonOfItem, predictionsSchema } from './assignment.ts';
+import {
+  type Assignment,
+  type CourseSource,
+  instructionsSchema,
+  lessonOfItem,
+  predictionsSchema,
+} from './assignment.ts';
 
 export const MAX_ASSIGNMENT = 4_000_000;
 export const MAX_ITEMS = 30;
-const MAX_SLUG = 60;
 
 type AssignmentIds = Pick<Assignment, 'id' | 'title' | 'items'>;
 
@@ -21,6 +27,7 @@ const frontMatter = v.strictObject({
   swarmscopeAssignment: formatVersion(1, () => t`This assignment was made with a later version of Swarmscope.`),
   assignment: idSchema,
   title: v.pipe(name, v.trim()),
+  instructions: instructionsSchema,
   predictions: predictionsSchema,
   lessons: v.pipe(
     list(idSchema, MAX_ITEMS),
@@ -30,15 +37,6 @@ const frontMatter = v.strictObject({
     ),
   ),
 });
-
-/** Returns an id made of the words of a title. Saved results depend on this formula. */
-export function slugOf(title: string): string {
-  const words = title
-    .normalize('NFKC')
-    .toLowerCase()
-    .match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu) ?? ['lesson'];
-  return [...words.join('-')].slice(0, MAX_SLUG).join('');
-}
 
 /** The ids of a lesson that is an assignment of its own, and of its only item. Saved results depend on these formulas. */
 export function idsOfLessonFile(title: string, fileId?: string): { assignment: string; item: string } {
@@ -67,7 +65,7 @@ export function readAssignment(file: string, courseSource: CourseSource): Assign
     const ids = idsOfLessonFile(title, fileId);
     return { id: ids.assignment, title, items: [{ id: ids.item, source }] };
   }
-  const { assignment, title, predictions, lessons } = readYaml(frontMatter, yaml, lineCount(opening) + 1);
+  const { assignment, title, instructions, predictions, lessons } = readYaml(frontMatter, yaml, lineCount(opening) + 1);
   const sources = readSources(source.slice(head.length), lineCount(head) + 1, lessons);
   const items = lessons.map((lesson) => ({ id: lesson, ...(sources.has(lesson) && { source: sources.get(lesson)! }) }));
   for (const item of items) {
@@ -78,7 +76,7 @@ export function readAssignment(file: string, courseSource: CourseSource): Assign
       throw new BadLesson(t`In the lesson “${item.id}”: ${error.message}`);
     }
   }
-  return { id: assignment, title, predictions, items };
+  return { id: assignment, title, instructions, predictions, items };
 }
 
 function readSources(body: string, firstLine: number, ids: readonly string[]): Map<string, string> {
@@ -100,11 +98,12 @@ function readSources(body: string, firstLine: number, ids: readonly string[]): M
   return sources;
 }
 
-export function writeAssignment({ id: assignment, title, predictions, items }: Assignment): string {
+export function writeAssignment({ id: assignment, title, instructions, predictions, items }: Assignment): string {
   const settings = stringify({
     swarmscopeAssignment: 1,
     assignment,
     title,
+    instructions: instructions?.trim() || undefined,
     predictions,
     lessons: items.map((item) => item.id),
   });

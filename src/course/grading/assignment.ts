@@ -13,11 +13,16 @@ export interface Assignment {
   /** Stays the same when the assignment is edited or shared again. Results name it. */
   id: string;
   title: string;
+  /** What the teacher tells the students, such as the deadline. It is plain text. */
+  instructions?: string | undefined;
   /** `unscored` gives no points for questions that precede their explanation. Older assignments score them. */
   predictions?: 'unscored' | undefined;
   items: readonly AssignmentItem[];
 }
 
+export const MAX_INSTRUCTIONS = 4000;
+
+export const instructionsSchema = v.optional(v.pipe(v.string(), v.maxLength(MAX_INSTRUCTIONS)));
 export const predictionsSchema = v.optional(v.literal('unscored'));
 
 export interface AssignmentItem {

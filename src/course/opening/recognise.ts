@@ -133,9 +133,9 @@ export function linkIn(text: string): string | null {
     .split('\n')
     .map((line) => line.trim())
     .join('');
-  if (!/\s/.test(link)) return /^[^#]*#[sa]=/.test(link) || PAGE_QUERY.test(link) ? link : null;
+  if (!/\s/.test(link)) return /^[^#]*#[sal]=/.test(link) || PAGE_QUERY.test(link) ? link : null;
   const isMessage = !text.trim().includes('\n');
-  return (isMessage && link.split(/\s+/).find((word) => /^https?:[^#]*#[sa]=/.test(word))) || null;
+  return (isMessage && link.split(/\s+/).find((word) => /^https?:[^#]*#[sal]=/.test(word))) || null;
 }
 
 /** Returns true if the text has a code fence outside a here-document or stack file, and so is no command or stack. */

@@ -22,8 +22,8 @@ export type Stop = {
   blocks: readonly Block[];
   /** Only the speaker sees these. */
   notes: readonly Block[];
-} & (
-  | { kind: 'scene'; scene: Scene }
+} /** The steps before `firstStep` only build the cluster. */ & (
+  | { kind: 'scene'; scene: Scene; firstStep?: number }
   /** `lesson` is a value for `?lesson=`: the id of a lesson or an incident, or the address of a file. */
   | { kind: 'lesson'; lesson: string }
   | { kind: 'question'; predict: Prediction }
@@ -49,15 +49,17 @@ export function talkOfScene(scene: Scene): Talk {
 /** Returns all positions in order. A talk waits before each question, and before the first action of a scene. */
 export function positionsOf({ stops }: Talk): TalkPosition[] {
   return stops.flatMap((content, stop) => {
+    const first = (content.kind === 'scene' && content.firstStep) || 0;
     const waitsBefore =
       content.kind === 'scene'
         ? content.scene.steps.map(
-            (step, index) => step.predict !== undefined || (index === 0 && sceneMoves(step).length > 0),
+            (step, index) => step.predict !== undefined || (index === first && sceneMoves(step).length > 0),
           )
         : [content.kind === 'question'];
-    return waitsBefore.flatMap((waits, step) =>
+    const positions = waitsBefore.flatMap((waits, step) =>
       (waits ? (['before', 'after'] as const) : (['after'] as const)).map((phase) => ({ stop, step, phase })),
     );
+    return positions.filter(({ step }) => step >= first);
   });
 }
 

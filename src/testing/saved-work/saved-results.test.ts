@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { readLessonFile } from '../../course/format/lesson-formats.ts';
-import { readAssignment } from '../../course/grading/assignment-file.ts';
+import { readAssignment, writeAssignment } from '../../course/grading/assignment-file.ts';
 import { claimedGrade } from '../../course/grading/grade.ts';
 import { gradeFile, markingSchemeOf, rosterOf } from '../../course/grading/roster.ts';
 import { layoutOf } from '../../course/grading/work.ts';
@@ -93,4 +93,10 @@ test('with `predictions: unscored`, no question of a lesson of the course earns 
   const items = [{ id: 'ten-minutes', source: courseFiles('en').get('ten-minutes') }];
   const scheme = markingSchemeOf({ id: 'new', title: 'New', predictions: 'unscored', items }, noCourse);
   expect(claimedGrade(scheme.items, { items: {} }).total).toBe(3);
+});
+
+test('an assignment keeps its instructions', () => {
+  const assignment = readAssignment(sample('instructions.md'), noCourse);
+  expect(assignment.instructions).toBe('Due on Friday: 12:00.\n---\nWork alone.');
+  expect(writeAssignment(assignment)).toBe(sample('instructions.md'));
 });

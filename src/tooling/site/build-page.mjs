@@ -20,11 +20,12 @@ export const languageName = (code) => new Intl.DisplayNames('en', { type: 'langu
  * Returns whether the build succeeded. Vite's messages are printed when it has ended.
  * @param {string} language
  * @param {readonly string[]} viteArguments
+ * @param {{ isSingle?: boolean }} [options]
  * @returns {Promise<boolean>}
  */
-export async function buildPage(language, viteArguments) {
+export async function buildPage(language, viteArguments, { isSingle = false } = {}) {
   const { stdout } = process;
-  const title = `Building the ${languageName(language)} page ...`;
+  const title = `Building the ${languageName(language)} ${isSingle ? 'single file' : 'page'} ...`;
   const started = Date.now();
   const elapsed = () => `${Math.round((Date.now() - started) / 1000)} s`;
   stdout.write(stdout.isTTY ? title : `${title}\n`);
@@ -32,7 +33,12 @@ export async function buildPage(language, viteArguments) {
   const vite = spawn(process.execPath, [...VITE_BUILD, ...viteArguments], {
     cwd: root,
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, NODE_ENV: 'production', SWARMSCOPE_LANGUAGE: language },
+    env: {
+      ...process.env,
+      NODE_ENV: 'production',
+      SWARMSCOPE_LANGUAGE: language,
+      SWARMSCOPE_SINGLE: isSingle ? '1' : '',
+    },
   });
   /** @type {Buffer[]} */
   const messages = [];

@@ -12,6 +12,7 @@ import type { Opening } from '../state/activity/what-opens.ts';
 import { frameHost } from '../state/is-comparison-frame.ts';
 import { requestedClients, requestedScenario } from '../state/requested-scenario.ts';
 import { sheetInUrl } from '../state/requested-session.ts';
+import { startSavedPage } from '../state/saved-page.ts';
 import { connectServed, servedSession } from '../state/server-connection.ts';
 import type { WorkerConnection } from '../state/worker-client.ts';
 
@@ -59,6 +60,7 @@ function boot(): Booted {
       firstActivity: { record: FREE_PLAY, from: null, followsAutosave: false },
     };
   }
+  if (import.meta.env.SWARMSCOPE_SINGLE) startSavedPage();
   const served = servedSession();
   const { start, failure } = served === null ? requestedScenario(location.search) : { start: null, failure: '' };
   const firstActivity = initialOpening();

@@ -8,10 +8,12 @@ import { fieldClass } from './control-classes.ts';
 export function LinkLine({
   address,
   label,
+  copiedText = t`Link copied.`,
   children,
 }: {
   address: string;
   label: string;
+  copiedText?: string;
   children?: ReactNode;
 }): JSX.Element {
   const [copied, setCopied] = useState<'no' | 'yes' | 'failed'>('no');
@@ -40,7 +42,7 @@ export function LinkLine({
         </Button>
       </div>
       <p role="status" className="mt-1 min-h-[18px] text-small text-t2">
-        {copied === 'yes' && t`Link copied.`}
+        {copied === 'yes' && copiedText}
         {copied === 'failed' && t`The browser blocked copying. Select the link and copy it yourself.`}
         {copied === 'no' && plural(length, { one: '# character', other: '# characters' })}
       </p>

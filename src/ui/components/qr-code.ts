@@ -27,3 +27,9 @@ export function qrSvg(rows: readonly (readonly boolean[])[], label = ''): string
     `<rect width="${size}" height="${size}" fill="#fff"/><path fill="#000" d="${path}"/></svg>`
   );
 }
+
+/** Returns the code as the address of an image, or null if the text is too long. */
+export function qrAddress(text: string): string | null {
+  const code = qrCode(text);
+  return code && `data:image/svg+xml,${encodeURIComponent(qrSvg(code))}`;
+}

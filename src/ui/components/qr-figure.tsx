@@ -3,14 +3,14 @@ import { t } from '@lingui/core/macro';
 import { Maximize } from 'lucide-react';
 import { type JSX, useMemo, useRef } from 'react';
 import { Button } from './button.tsx';
-import { qrCode, qrSvg } from './qr-code.ts';
+import { qrAddress } from './qr-code.ts';
 
 /** A longer link makes modules too small to scan from the back of a classroom. */
 const MAX_SCANNABLE_LENGTH = 1200;
 
 export function QrFigure({ address }: { address: string }): JSX.Element {
   const image = useRef<HTMLImageElement>(null);
-  const code = useMemo(() => qrCode(address), [address]);
+  const code = useMemo(() => qrAddress(address), [address]);
   if (!code)
     return <p className="mt-1">{t`The link is too long for a QR code. Share the link or the file instead.`}</p>;
   return (
@@ -18,7 +18,7 @@ export function QrFigure({ address }: { address: string }): JSX.Element {
       <img
         ref={image}
         alt={t`QR code of the link`}
-        src={`data:image/svg+xml,${encodeURIComponent(qrSvg(code))}`}
+        src={code}
         onPointerUp={() => document.fullscreenElement && void document.exitFullscreen()}
         className="w-[min(100%,440px)] bg-[#fff]"
       />

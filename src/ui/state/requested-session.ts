@@ -44,6 +44,16 @@ export function urlWithAssignment(packed: string, page: string): string {
   return `${page.replace(/[?#].*$/s, '')}#a=${packed}`;
 }
 
+/** Returns the page's URL with a packed lesson in it, and with `query`. */
+export function urlWithPackedLesson(packed: string, page: string, query = ''): string {
+  return `${page.replace(/[?#].*$/s, '')}${query}#l=${packed}`;
+}
+
+/** Returns the packed lesson, or null if the URL has none. It is empty for the lesson of a saved web page. */
+export function packedLessonInUrl(hash: string): string | null {
+  return hash.startsWith('#l=') ? parameterIn(hash.slice(1), 'l') : null;
+}
+
 /** An address has a dot, a colon or a slash, which the id of a lesson never has. */
 const isAddress = (lesson: string): boolean => /[.:/]./.test(lesson);
 
@@ -53,12 +63,14 @@ export function lessonInUrl(search: string): string | null {
   return lesson !== null && isAddress(lesson) ? null : lesson;
 }
 
-export type LinkedAssignment = { packed: string } | { address: string };
+export type LinkedAssignment = { packed: string } | { lesson: string } | { address: string };
 
-/** Reads `#a=` and `?lesson=URL`. */
+/** Reads `#a=`, `#l=` and `?lesson=URL`. */
 export function assignmentInUrl({ search, hash }: { search: string; hash: string }): LinkedAssignment | null {
   const packed = /^#a=([\w-]*)/.exec(hash)?.[1];
   if (packed !== undefined) return { packed };
+  const packedLesson = packedLessonInUrl(hash);
+  if (packedLesson !== null) return { lesson: packedLesson };
   const lesson = parameterIn(search, 'lesson') ?? '';
   return isAddress(lesson) ? { address: lesson } : null;
 }
@@ -66,7 +78,8 @@ export function assignmentInUrl({ search, hash }: { search: string; hash: string
 /** Returns the page's URL without what `assignmentInUrl` reads. */
 export function urlWithoutAssignment(page: string): string {
   const url = new URL(page);
-  if (url.hash.startsWith('#a=')) url.hash = '';
+  if (url.hash.startsWith('#l=')) for (const name of ['chapters', 'loop']) url.searchParams.delete(name);
+  if (/^#[al]=/.test(url.hash)) url.hash = '';
   if (url.searchParams.has('lesson') && lessonInUrl(url.search) === null) url.searchParams.delete('lesson');
   return url.href;
 }

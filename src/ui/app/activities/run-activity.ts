@@ -44,6 +44,10 @@ export const runRecord: ActivityRunner = async ({ activity }, view, signal) => {
       return code?.runSheet(activity, view, signal);
     }
     case 'talk': {
+      if (activity.source && 'linked' in activity.source) {
+        const linked = await loadActivityCode(signal, () => import('../../features/presenting/linked-scene.ts'));
+        return linked?.runLinkedScene(activity.source.linked);
+      }
       const code = await loadActivityCode(signal, () => import('../../features/presenting/presenter-state.ts'));
       return code?.runTalk(activity, view !== null);
     }

@@ -5,13 +5,14 @@ import { ChevronDown, Pencil } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
-import { editUserLesson, useRecorder } from '../../features/authoring/lesson-recorder.ts';
+import { closeRecorder, editUserLesson, useRecorder } from '../../features/authoring/lesson-recorder.ts';
 import { AssignmentButton, AssignmentNotes } from '../../features/lessons/assigned-parts.tsx';
 import { LessonEnd } from '../../features/lessons/lesson-end.tsx';
 import { LessonStep } from '../../features/lessons/lesson-step.tsx';
 import { LinkedLessonNote } from '../../features/lessons/linked-lesson-note.tsx';
 import { StepStrip } from '../../features/lessons/step-strip.tsx';
 import { ResumedNote } from '../../player/controls/resumed-note.tsx';
+import { presentLesson } from '../../player/handout/present-lesson.ts';
 import { useRunningHomework } from '../../player/homework/assigned-work.ts';
 import { chapterOf } from '../../player/store/lesson-lookup.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
@@ -20,7 +21,6 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { setPanelExpanded } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { ColumnLoading } from '../loading.tsx';
-import { presentLesson } from './present-lesson.ts';
 
 const LessonEditor = lazyWithRetry(async () => ({
   default: (await import('../../features/authoring/lesson-editor.tsx')).LessonEditor,
@@ -35,7 +35,15 @@ export default function LessonPanel(): JSX.Element {
   const sessionNumber = useCluster((state) => Math.max(1, state.sessionNumber));
   const homework = useRunningHomework();
   const isEditing = useGuide((state) => state.editingLesson);
-  if (isEditing) return <LessonEditor onPresent={presentLesson} />;
+  if (isEditing)
+    return (
+      <LessonEditor
+        onPresent={(edited) => {
+          closeRecorder();
+          void presentLesson(edited);
+        }}
+      />
+    );
   if (!lesson) return <ColumnLoading />;
   const step = lesson.steps[stepIndex];
   const chapter = chapterOf(lesson);

@@ -20,7 +20,6 @@ import { openAssignment } from '../../player/homework/open-assignment.ts';
 import { forSharing, markShared, saveAssignment, useOwnAssignments } from '../../player/homework/own-assignments.ts';
 import { normalizeLesson } from '../../player/store/user-lessons.ts';
 import { closeDialog } from '../../state/dialog.ts';
-import { presentLesson } from './present-lesson.ts';
 
 export default function TeachDialog(): JSX.Element {
   const { assignments, isLost } = useOwnAssignments();
@@ -43,7 +42,7 @@ export default function TeachDialog(): JSX.Element {
             <PresenterSection />
           </div>
           <div className="min-w-0">
-            <LessonsToEdit onPresent={presentLesson} onShare={(lesson) => share(assignmentOf(lesson))} />
+            <LessonsToEdit onShare={(lesson) => share(assignmentOf(lesson))} />
             <AssignmentList onEdit={edit} onShare={share} onGrade={openClassResults} />
             <Grading />
             <p

@@ -8,10 +8,11 @@ import { writeAssignment } from '../../../course/grading/assignment-file.ts';
 import { readTalk } from '../../../course/talks/read-talk.ts';
 import { editMarkdown } from '../../features/authoring/lesson-recorder.ts';
 import { withSources } from '../../features/homework/editor/assignment-edits.ts';
+import { openFromAddress } from '../../features/homework/linked-lesson.ts';
 import { MAX_PROGRESS_FILE, mergeProgress, readProgressFile } from '../../features/lessons/course-map/progress-file.ts';
 import { sceneWithId } from '../../features/presenting/catalogue.ts';
 import { beginTalk } from '../../features/presenting/presenter-state.ts';
-import { parseAssignment, unpackAssignment } from '../../player/homework/assignment-transfer.ts';
+import { parseAssignment, unpackAssignment, unpackLinkedLesson } from '../../player/homework/assignment-transfer.ts';
 import { mergeHomework } from '../../player/homework/homework-copy.ts';
 import { openAssignment } from '../../player/homework/open-assignment.ts';
 import { markShared, saveAssignment, useOwnAssignments } from '../../player/homework/own-assignments.ts';
@@ -28,6 +29,11 @@ export const courseOpeners = { lesson: offerLesson, assignment: offerAssignment,
 /** Opens the assignment in a link as a student. A teacher's copy comes as a file. */
 export const openPacked = async (packed: string): Promise<void> =>
   openAssignment(await unpackAssignment(packed), 'link');
+
+export function openPackedLesson(packed: string): Promise<void> {
+  const { assignment, origin } = unpackLinkedLesson(packed);
+  return openFromAddress(assignment, origin);
+}
 
 function present(text: string): void {
   beginTalk(readTalk(text, 'own', sceneWithId));

@@ -209,6 +209,8 @@ async function openLink(text: string, signal: AbortSignal): Promise<unknown> {
   }
   if (assignment && 'packed' in assignment)
     return (await load(signal, () => import('./open-course-file.ts'))).openPacked(assignment.packed);
+  if (assignment && 'lesson' in assignment)
+    return (await load(signal, () => import('./open-course-file.ts'))).openPackedLesson(assignment.lesson);
   // Load this page with the link's query: without `embed`, and with file addresses resolved against the link.
   const parts = url.search
     .slice(1)

@@ -18,9 +18,9 @@ const isAccepting = (): boolean =>
 function onPaste(event: ClipboardEvent): void {
   const text = event.clipboardData?.getData('text') ?? '';
   if (!isAccepting() || (isIn(event, TEXT_FIELDS) && !isIn(event, '.xterm'))) return;
-  // In a link, `#s=` holds a session and `#a=` an assignment.
+  // In a link, `#s=` holds a session, `#a=` an assignment and `#l=` a lesson.
   const isForOpen = (kind: ContentKind): boolean =>
-    useDialog.getState().dialog !== null || NOT_FOR_A_SHELL.includes(kind) || (kind === 'link' && /#[sa]=/.test(text));
+    useDialog.getState().dialog !== null || NOT_FOR_A_SHELL.includes(kind) || (kind === 'link' && /#[sal]=/.test(text));
   if (!isTutorial(text) && !recognise(text).some(isForOpen)) return;
   event.preventDefault();
   event.stopImmediatePropagation();

@@ -12,6 +12,8 @@ import { ListButton } from '../../components/list-button.tsx';
 import { accentNote } from '../../components/surfaces.ts';
 import { useAttempt } from '../../components/use-attempt.ts';
 import { Failure } from '../../player/controls/failure.tsx';
+import { HandOutButton } from '../../player/handout/hand-out-buttons.tsx';
+import { presentLesson } from '../../player/handout/present-lesson.ts';
 import { useHomework } from '../../player/homework/homework-store.ts';
 import { hasStudent, linkedLessonOf } from '../../player/homework/practice.ts';
 import { openLesson } from '../../player/play/open-lesson.ts';
@@ -40,14 +42,15 @@ export function LessonsToTake(): JSX.Element {
 }
 
 /** The list in the Teach dialog, with buttons to present, share, edit and save each lesson. */
-export function LessonsToEdit({ onPresent, onShare }: Record<'onPresent' | 'onShare', LessonAction>): JSX.Element {
+export function LessonsToEdit({ onShare }: { onShare: LessonAction }): JSX.Element {
   const lessons = useUserLessons((state) => state.lessons);
   const [saved, setSaved] = useState<Lesson | null>(null);
   const controls = (lesson: Lesson): ReactNode => {
     const { title } = normalizeLesson(lesson);
     return (
       <>
-        <Button disabled={draftProblem(lesson) !== null} onClick={() => onPresent(lesson)}>{t`Present`}</Button>
+        <Button disabled={draftProblem(lesson) !== null} onClick={() => presentLesson(lesson)}>{t`Present`}</Button>
+        <HandOutButton disabled={draftProblem(lesson) !== null} lesson={lesson} />
         <Button disabled={draftProblem(lesson) !== null} onClick={() => onShare(lesson)}>
           {t`Share as an assignment`}
         </Button>

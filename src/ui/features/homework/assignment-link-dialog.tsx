@@ -53,8 +53,8 @@ export default function AssignmentLinkDialog(): JSX.Element {
           if (request.signal.aborted) return;
           close();
           if ('sheet' in content) void openSheetText(content.sheet, { address: content.address });
-          else if ('address' in linked) void openFromAddress(content.assignment, content.origin);
-          else openAssignment(content.assignment, content.origin);
+          else if ('packed' in linked) openAssignment(content.assignment, content.origin);
+          else void openFromAddress(content.assignment, content.origin);
         },
         async (error: Error) => {
           // If the address cannot be read, a copy that was saved earlier opens instead.
@@ -68,7 +68,8 @@ export default function AssignmentLinkDialog(): JSX.Element {
   const message = unsupportedMessage ?? failure;
   // An address can also name a lesson or a lab sheet.
   const isAddress = linked && 'address' in linked;
-  const failureTitle = isAddress ? t`The link could not be opened` : t`The assignment could not be opened`;
+  const isAssignment = linked && 'packed' in linked;
+  const failureTitle = isAssignment ? t`The assignment could not be opened` : t`The link could not be opened`;
   return (
     <Dialog title={message ? failureTitle : t`Loading…`} onClose={close}>
       <Failure message={message} />

@@ -1,6 +1,7 @@
 /** Writes and downloads the result file that a student hands in for an assignment. */
-import { slugOf } from '../../../course/grading/assignment-file.ts';
+
 import { writeResult } from '../../../course/grading/result.ts';
+import { slugOf } from '../../../lib/slug.ts';
 import { downloadText } from '../../components/download.ts';
 import { recordingsStored, recordUnsolved, replayAndSave } from '../../player/homework/graded-challenge.ts';
 import {

@@ -38,6 +38,11 @@ export default function HomeworkDialog(): JSX.Element | null {
             homework.origin !== null &&
             t`It brings its own lessons, whose commands run only in the simulation.`}
         </p>
+        {assignment.instructions?.trim() && (
+          <section aria-label={t`Instructions`} className={`${accentNote} whitespace-pre-line`}>
+            {assignment.instructions.trim()}
+          </section>
+        )}
         <StorageAlert homework={homework} />
         {isOnPlatform ? (
           <p className="font-semibold">{name}</p>

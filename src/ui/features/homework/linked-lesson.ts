@@ -1,5 +1,5 @@
 /**
- * Opens a lesson or assignment that was fetched from a URL. A single lesson is stored as a user lesson. It is also
+ * Opens a lesson or assignment that was fetched from a URL, or a lesson that a link holds. A single lesson is stored as a user lesson. It is also
  * registered as an assignment, which remembers its source and lets the student hand it in.
  */
 

@@ -7,8 +7,8 @@ import { continueLesson } from '../../player/play/open-lesson.ts';
 import { coursePathOf } from '../../player/store/course.ts';
 import { lessonAfter, pathProgress } from '../../player/store/course-progress.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
+import { durationText } from '../../player/text/duration-text.ts';
 import { openDialog } from '../../state/dialog.ts';
-import { durationText } from './course-map/duration-text.ts';
 import { completionText, PathProgress } from './course-map/path-progress.tsx';
 
 export function PathEnd({ lessonId }: { lessonId: string }): JSX.Element | null {

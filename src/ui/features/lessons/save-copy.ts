@@ -1,6 +1,6 @@
 /** Downloads a student's work at the end of a lesson, in a browser that deletes it after a week without a visit. */
 import { useEffect } from 'react';
-import { slugOf } from '../../../course/grading/assignment-file.ts';
+import { slugOf } from '../../../lib/slug.ts';
 import { embeddedPartsIn } from '../../actions/requested-view.ts';
 import { downloadText } from '../../components/download.ts';
 import { recordingsStored } from '../../player/homework/graded-challenge.ts';

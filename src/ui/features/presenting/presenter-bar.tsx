@@ -1,7 +1,7 @@
 /** The speaker's controls for a talk: its stops, Previous and Next, the export, the notes and End. */
 
 import { t } from '@lingui/core/macro';
-import { ChevronLeft, ChevronRight, Download, Hand } from 'lucide-react';
+import { ChevronLeft, ChevronRight, Download, Hand, Pause, Play } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import { dispatchClick } from '../../actions/clicker.ts';
 import { embeddedPartsIn } from '../../actions/requested-view.ts';
@@ -13,6 +13,7 @@ import { Menu } from '../../components/menu.tsx';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { useGuide } from '../../state/guide.ts';
 import { jumpMenuSections } from './destinations.ts';
+import { toggleLoop, useLoop } from './loop.ts';
 import { openNotes, useNotesWindow } from './notes-window.ts';
 import { hasStep, isBusy, toggleAllControls, usePresenter } from './presenter-state.ts';
 
@@ -25,6 +26,7 @@ export default function PresenterBar(): JSX.Element {
   const { talk, positions, at, controls, failure } = state;
   const hasScene = useGuide(({ stage }) => stage === 'scene');
   const hasNotes = useNotesWindow(({ notes }) => notes !== null);
+  const loop = useLoop((state) => state.loop);
   const [isBlocked, setBlocked] = useState(false);
   return (
     <aside
@@ -47,6 +49,13 @@ export default function PresenterBar(): JSX.Element {
         <>
           {talk.stops[positions[at]!.stop]!.kind === 'scene' && (
             <Button icon={Hand} aria-label={t`Show all controls`} aria-pressed={controls} onClick={toggleAllControls} />
+          )}
+          {loop !== 'none' && (
+            <Button
+              icon={loop === 'running' ? Pause : Play}
+              aria-label={loop === 'running' ? t`Stop the loop` : t`Play in a loop`}
+              onClick={toggleLoop}
+            />
           )}
           <Button
             icon={ChevronLeft}
@@ -72,14 +81,12 @@ export default function PresenterBar(): JSX.Element {
           dialog={(close) => <ExportDialog onClose={close} />}
         />
       )}
-      {!hasNotes && (
+      {!hasNotes && !isEmbedded && (
         <Button onClick={() => setBlocked(!openNotes())}>
           {isBlocked ? t`Pop-up blocked. Try again` : t`Speaker notes`}
         </Button>
       )}
-      <Button variant="quiet" onClick={() => void leaveActivity()}>
-        {t`End`}
-      </Button>
+      {!isEmbedded && <Button variant="quiet" onClick={() => void leaveActivity()}>{t`End`}</Button>}
     </aside>
   );
 }

@@ -190,7 +190,7 @@ function sourceOf(talk: Talk): TalkSource {
 function talkFrom(source: TalkSource): Talk | undefined {
   if ('own' in source) return source.own;
   if ('talk' in source) return builtInTalks().find(({ id }) => id === source.talk);
-  const scene = sceneWithId(source.scene);
+  const scene = 'scene' in source ? sceneWithId(source.scene) : undefined;
   return scene && talkOfScene(scene);
 }
 
@@ -214,18 +214,23 @@ function saveTalk({ talk, positions, at, status }: PresenterState): void {
  */
 export function runTalk({ source, stop, at, isImprovised }: ActivityOf<'talk'>, isRestored: boolean): void {
   const talk = source && talkFrom(source);
-  subscribeAll();
   if (!talk) {
     const id = Object.values(source ?? {}).join();
-    const failure = source && ('talk' in source ? t`There is no talk “${id}”.` : t`There is no scene “${id}”.`);
-    void ensureCluster();
-    return set({ on: true, failure });
+    return runWithoutTalk(source && ('talk' in source ? t`There is no talk “${id}”.` : t`There is no scene “${id}”.`));
   }
+  subscribeAll();
   const positions = positionsOf(talk);
   const position = at !== undefined && positions[at] ? at : resumedPosition(talk, positions, stop);
   if (!isImprovised || !isRestored) return goTo(position, { on: true, talk, positions });
   showOnStage('scene');
   set({ on: true, talk, positions, at: position, status: 'improvising' });
+}
+
+/** Shows the presenter's bar over the URL's cluster, with the reason why no talk has opened. */
+export function runWithoutTalk(failure: string | null): void {
+  subscribeAll();
+  void ensureCluster();
+  set({ on: true, failure });
 }
 
 /** A link continues where its tab was closed, unless it names another stop or the talk was over. */

@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect } from 'react';
 import { createPortal } from 'react-dom';
+import { startLoop } from './loop.ts';
 import { closeNotes, useNotesWindow } from './notes-window.ts';
 import PresenterBar from './presenter-bar.tsx';
 import { usePresenter } from './presenter-state.ts';
@@ -13,6 +14,7 @@ export default function Presenter({ hasBar }: { hasBar: boolean }): JSX.Element 
   const { blank, spotlight } = usePresenter();
   const notes = useNotesWindow((state) => state.notes);
   useEffect(() => closeNotes, []);
+  useEffect(startLoop, []);
   return (
     <>
       {hasBar && <PresenterBar />}

@@ -1,13 +1,16 @@
 /** Writes and reads an assignment as a link or a file. The input is untrusted, so its size is limited. */
 import { t } from '@lingui/core/macro';
 import type { Assignment } from '../../../course/grading/assignment.ts';
-import { MAX_ASSIGNMENT, readAssignment, slugOf, writeAssignment } from '../../../course/grading/assignment-file.ts';
+import { MAX_ASSIGNMENT, readAssignment, writeAssignment } from '../../../course/grading/assignment-file.ts';
+import { unpackLesson } from '../../../course/links/lesson-link.ts';
 import { isSheet } from '../../../course/sheets/is-sheet.ts';
 import { readScenarioIndex } from '../../../course/sheets/tutorial-pages.ts';
+import { slugOf } from '../../../lib/slug.ts';
 import { compress, decompress, TooLarge } from '../../../sandbox/saved/link-packing.ts';
 import { fetchLinked } from '../../actions/fetch-text.ts';
 import { downloadText } from '../../components/download.ts';
 import { type LinkedAssignment, urlWithAssignment } from '../../state/requested-session.ts';
+import { lessonOfSavedPage } from '../../state/saved-page.ts';
 import { lessonSources } from '../store/course.ts';
 import { withAbsoluteImages } from './absolute-images.ts';
 import { forSharing } from './own-assignments.ts';
@@ -37,7 +40,15 @@ export async function readLinkedAssignment(
     );
     return { assignment: { ...assignment, items }, origin: base.host };
   }
+  if ('lesson' in linked) return unpackLinkedLesson(linked.lesson);
   return { assignment: await unpackAssignment(linked.packed), origin: 'link' };
+}
+
+/** `packed` is empty for the lesson of a saved web page. Throws a message for the user. */
+export function unpackLinkedLesson(packed: string): { assignment: Assignment; origin: string } {
+  const saved = packed === '' ? lessonOfSavedPage() : null;
+  const origin = saved === null ? t`a shared link` : t`a saved web page`;
+  return { assignment: parseAssignment(saved ?? unpackLesson(packed)), origin };
 }
 
 export async function unpackAssignment(packed: string): Promise<Assignment> {

@@ -3,7 +3,7 @@
  * large and rarely changes, so it has another key than its work.
  */
 import * as v from 'valibot';
-import { type Assignment, predictionsSchema } from '../../../course/grading/assignment.ts';
+import { type Assignment, instructionsSchema, predictionsSchema } from '../../../course/grading/assignment.ts';
 import { type ItemResult, itemResultSchema, type Result } from '../../../course/grading/result.ts';
 import { readSetting, writeSetting } from '../../state/settings.ts';
 
@@ -39,6 +39,7 @@ export const receivedSchema = v.object({
   assignment: v.object({
     id: v.string(),
     title: v.string(),
+    instructions: instructionsSchema,
     predictions: predictionsSchema,
     items: v.array(v.object({ id: v.string(), source: v.exactOptional(v.string()) })),
   }),

@@ -1,7 +1,7 @@
 /** Persists the teacher's assignments. Each includes its lessons' source, so grading uses what was handed out. */
 import * as v from 'valibot';
 import { create } from 'zustand';
-import { type Assignment, predictionsSchema } from '../../../course/grading/assignment.ts';
+import { type Assignment, instructionsSchema, predictionsSchema } from '../../../course/grading/assignment.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 import { onSettingFromOtherTab, readSetting, writeSetting } from '../../state/settings.ts';
 import { lessonSources } from '../store/course.ts';
@@ -20,6 +20,7 @@ const STORAGE_KEY = 'swarmscope.own-assignments';
 
 const entrySchema = v.looseObject({
   title: v.string(),
+  instructions: instructionsSchema,
   predictions: predictionsSchema,
   items: v.array(v.object({ id: v.string(), source: v.exactOptional(v.string()) })),
   isShared: v.optional(v.boolean()),
@@ -40,7 +41,13 @@ function currentState(): OwnAssignments {
   const readable = Object.entries(readEntries()).flatMap(([id, entry]) =>
     v.is(entrySchema, entry) ? [{ ...entry, id }] : [],
   );
-  const plain = ({ id, title, predictions, items }: Assignment): Assignment => ({ id, title, predictions, items });
+  const plain = ({ id, title, instructions, predictions, items }: Assignment): Assignment => ({
+    id,
+    title,
+    instructions,
+    predictions,
+    items,
+  });
   return {
     assignments: readable.filter(({ isDeleted }) => !isDeleted).map(plain),
     deleted: readable.filter(({ isDeleted }) => isDeleted).map(plain),
@@ -65,9 +72,9 @@ function updateEntry(id: string, changes: Partial<Entry>): void {
 }
 
 /** Stores an assignment, replacing the one with the same id. */
-export function saveAssignment({ id, title, predictions, items }: Assignment): void {
+export function saveAssignment({ id, title, instructions, predictions, items }: Assignment): void {
   void askForPersistentStorage();
-  updateEntry(id, { title, predictions, items: [...items], isDeleted: false });
+  updateEntry(id, { title, instructions, predictions, items: [...items], isDeleted: false });
 }
 
 export const markShared = (id: string): void => updateEntry(id, { isShared: true });

@@ -1,5 +1,5 @@
 /** Converts between an activity (such as a lesson at a step) and the query parameters of the page's URL. */
-import { lessonInUrl, parameterIn, sessionInUrl, sheetInUrl } from '../requested-session.ts';
+import { lessonInUrl, packedLessonInUrl, parameterIn, sessionInUrl, sheetInUrl } from '../requested-session.ts';
 import type { Activity } from './record.ts';
 
 const ACTIVITY_PARAMETERS = ['step', 'homework', 'sheet', 'talk', 'scene', 'stop', 'compare', 'what-if'];
@@ -19,6 +19,9 @@ export function activityInUrl(search: string, hash: string): Activity {
   const isFullPage = !parameters.has('embed');
   // An assignment (`#a=`) or a sheet in the fragment wins, as it may have been pasted after another activity's URL.
   if (isFullPage && hash.startsWith('#a=')) return { kind: 'free' };
+  // A packed lesson opens over free play too, but an embed plays it as a scene.
+  const linked = packedLessonInUrl(hash);
+  if (linked !== null) return isFullPage ? { kind: 'free' } : { kind: 'talk', source: { linked } };
   if (isFullPage && sheetInUrl(hash)) return { kind: 'sheet', address: '' };
   const lesson = lessonInUrl(search);
   if (isFullPage && lesson) return { kind: 'lesson', lesson, step: indexIn(search, 'step') };

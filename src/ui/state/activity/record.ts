@@ -31,7 +31,8 @@ export type Activity =
 
 export type ActivityOf<Kind extends Activity['kind']> = Extract<Activity, { kind: Kind }>;
 
-export type TalkSource = { talk: string } | { scene: string } | { own: Talk };
+/** `linked` is the packed lesson of an embed. */
+export type TalkSource = { talk: string } | { scene: string } | { own: Talk } | { linked: string };
 
 /** A cluster that Undo or Redo can bring back in free play. */
 export interface Replacement {

@@ -2,11 +2,11 @@
 import { plural, t } from '@lingui/core/macro';
 import { ArrowDown, ArrowUp, Undo2 } from 'lucide-react';
 import { type JSX, useState } from 'react';
-import type { Assignment, AssignmentItem } from '../../../../course/grading/assignment.ts';
+import { type Assignment, type AssignmentItem, MAX_INSTRUCTIONS } from '../../../../course/grading/assignment.ts';
 import { isIncident } from '../../../../course/incidents/incident.ts';
 import { Button, IconButton, RemoveButton } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
-import { TextField } from '../../../player/controls/editor-fields.tsx';
+import { Labelled, TextField, wideField } from '../../../player/controls/editor-fields.tsx';
 import { saveAssignment, useOwnAssignments } from '../../../player/homework/own-assignments.ts';
 import { levelNames } from '../../../player/store/incident-levels.ts';
 import { useUserLessons } from '../../../player/store/user-lessons.ts';
@@ -30,7 +30,7 @@ interface Props {
 }
 
 export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
-  const { id, items } = assignment;
+  const { id, instructions, items } = assignment;
   const isShared = useOwnAssignments((state) => state.shared.includes(id));
   const [title, setTitle] = useState(assignment.title);
   const [undoStack, setUndoStack] = useState<readonly Items[]>([]);
@@ -54,7 +54,7 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
   };
   const copy = (changed: Items): void => {
     const name = assignment.title;
-    const duplicate = newAssignment(t`${name} (copy)`.slice(0, MAX_TITLE), changed);
+    const duplicate = { ...newAssignment(t`${name} (copy)`.slice(0, MAX_TITLE), changed), instructions };
     saveAssignment(duplicate);
     onCopied(duplicate);
   };
@@ -68,6 +68,19 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
         onBlur={() => setTitle(assignment.title)}
         isTitle
       />
+      <Labelled name={t`Instructions for students`}>
+        {(field) => (
+          <textarea
+            id={field}
+            rows={2}
+            maxLength={MAX_INSTRUCTIONS}
+            placeholder={t`For example, the deadline and where to hand in`}
+            value={instructions ?? ''}
+            onChange={({ target }) => saveAssignment({ ...assignment, instructions: target.value })}
+            className={`${wideField} block`}
+          />
+        )}
+      </Labelled>
       {items.length > 0 && (
         <ol aria-label={t`Items`} className="border-t border-line">
           {items.map((item, index) => (

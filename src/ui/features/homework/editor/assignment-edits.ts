@@ -5,11 +5,11 @@ import { lessonFileOf } from '../../../../course/format/lesson-formats.ts';
 import { randomLetters } from '../../../../course/format/lesson-id.ts';
 import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
 import { type Assignment, type AssignmentItem, lessonOfItem } from '../../../../course/grading/assignment.ts';
-import { slugOf } from '../../../../course/grading/assignment-file.ts';
 import { gradedSteps } from '../../../../course/grading/challenge.ts';
 import { claimedGrade } from '../../../../course/grading/grade.ts';
 import { isSameLayout, layoutOf, withoutRightAnswers } from '../../../../course/grading/work.ts';
 import { incidentWithId } from '../../../../course/incidents/incident.ts';
+import { slugOf } from '../../../../lib/slug.ts';
 import { lessonSources } from '../../../player/store/course.ts';
 import { draftProblem, normalizeLesson } from '../../../player/store/user-lessons.ts';
 

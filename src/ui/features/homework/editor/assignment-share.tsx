@@ -5,13 +5,13 @@ import { type JSX, type PropsWithChildren, useEffect, useMemo, useState } from '
 import type { Lesson } from '../../../../course/format/lesson.ts';
 import type { Assignment } from '../../../../course/grading/assignment.ts';
 import { MAX_ASSIGNMENT, writeAssignment } from '../../../../course/grading/assignment-file.ts';
-import { isLoopback } from '../../../actions/file-address.ts';
 import { MAX_LINK_LENGTH } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
 import { LinkLine } from '../../../components/link-line.tsx';
 import { QrFigure } from '../../../components/qr-figure.tsx';
 import { accentNote } from '../../../components/surfaces.ts';
 import { Failure } from '../../../player/controls/failure.tsx';
+import { LinkNotes } from '../../../player/controls/link-notes.tsx';
 import { assignmentLink, downloadAssignment } from '../../../player/homework/assignment-transfer.ts';
 import { useUserLessons } from '../../../player/store/user-lessons.ts';
 import { parsedItemOf, pointsFor, updatedItem } from './assignment-edits.ts';
@@ -32,7 +32,6 @@ export function AssignmentShare({
     return <Failure message={t`This assignment is too large to be opened. Remove a lesson.`} />;
   if (address === null) return null;
   const isLinkTooLong = address.length > MAX_LINK_LENGTH;
-  const isLocal = location.protocol === 'file:' || isLoopback(location.hostname);
   return (
     <div className="space-y-3">
       {warnings.map((note) => (
@@ -48,11 +47,8 @@ export function AssignmentShare({
               <p>{t`The link would be too long for chat, email or a QR code. Hand out the file instead.`}</p>
             ) : (
               <LinkLine address={address} label={t`Link to this assignment`}>
-                <p className="text-small text-t2">
-                  {t`The link contains the assignment; nothing is uploaded.`}{' '}
-                  {isLocal &&
-                    t`It leads to this computer, so students cannot open it. Share from a hosted Swarmscope, or hand out the file.`}
-                </p>
+                <p className="text-small text-t2">{t`The link contains the assignment; nothing is uploaded.`}</p>
+                <LinkNotes address={address} />
               </LinkLine>
             )}
             <h3 className="font-[650]">{t`Keep this file for grading`}</h3>

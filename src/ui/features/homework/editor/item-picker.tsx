@@ -6,12 +6,12 @@ import { MAX_ITEMS } from '../../../../course/grading/assignment-file.ts';
 import { INCIDENT_COUNT, incident } from '../../../../course/incidents/incident.ts';
 import { Button } from '../../../components/button.tsx';
 import { lineField } from '../../../components/control-classes.ts';
-import { Form, Select } from '../../../components/fields.tsx';
+import { Form } from '../../../components/fields.tsx';
 import { Failure } from '../../../player/controls/failure.tsx';
-import { courseChapters } from '../../../player/store/course.ts';
 import { levelNames } from '../../../player/store/incident-levels.ts';
-import { draftProblem, normalizeLesson, useUserLessons } from '../../../player/store/user-lessons.ts';
+import { useUserLessons } from '../../../player/store/user-lessons.ts';
 import { currentItem, incidentItem } from './assignment-edits.ts';
+import { LessonPicker } from './lesson-picker.tsx';
 
 interface Props {
   items: readonly AssignmentItem[];
@@ -20,7 +20,6 @@ interface Props {
 
 export function ItemPicker({ items, onAdd }: Props): JSX.Element {
   const userLessons = useUserLessons((state) => state.lessons);
-  const [lessonId, setLessonId] = useState('');
   const [incidentInput, setIncidentInput] = useState('');
   const [failure, setFailure] = useState('');
   if (items.length >= MAX_ITEMS) return <p className="text-t2">{t`An assignment has at most ${MAX_ITEMS} items.`}</p>;
@@ -30,38 +29,15 @@ export function ItemPicker({ items, onAdd }: Props): JSX.Element {
     else if (isAdded(item.id)) setFailure(t`The assignment has this already.`);
     else {
       setFailure('');
-      setLessonId('');
       setIncidentInput('');
       onAdd(item);
     }
   };
   const addRandomIncident = (level: number): void =>
     add({ id: incident(Math.floor(Math.random() * INCIDENT_COUNT), level).id });
-  const groups = [
-    {
-      id: 'own',
-      title: t`Your lessons`,
-      lessons: userLessons.filter((lesson) => draftProblem(lesson) === null).map(normalizeLesson),
-    },
-    ...courseChapters,
-  ].filter(({ lessons }) => lessons.length > 0);
   return (
     <div className="space-y-2">
-      <Form onSubmit={() => add(currentItem(lessonId, userLessons))} className="flex gap-2">
-        <Select aria-label={t`Lesson or test to add`} value={lessonId} onChange={setLessonId} className="flex-1">
-          <option value="">{t`Choose a lesson or test`}</option>
-          {groups.map(({ id, title, lessons }) => (
-            <optgroup key={id} label={title}>
-              {lessons.map((lesson) => (
-                <option key={lesson.id} value={lesson.id} disabled={isAdded(lesson.id)}>
-                  {lesson.title}
-                </option>
-              ))}
-            </optgroup>
-          ))}
-        </Select>
-        <Button type="submit" disabled={lessonId === ''}>{t`Add`}</Button>
-      </Form>
+      <LessonPicker isAdded={isAdded} onAdd={(id) => add(currentItem(id, userLessons))} />
       <div className="flex flex-wrap items-center gap-2">
         <span className="text-t2">{t`Add a random one:`}</span>
         {levelNames.map((name, index) => (

@@ -3,9 +3,9 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { i18n } from '#i18n';
-import { slugOf } from '../../../../course/grading/assignment-file.ts';
 import type { MarkingScheme, Roster } from '../../../../course/grading/roster.ts';
 import { rosterCsv } from '../../../../course/grading/roster-table.ts';
+import { slugOf } from '../../../../lib/slug.ts';
 import { Button } from '../../../components/button.tsx';
 import { downloadText } from '../../../components/download.ts';
 import { Select } from '../../../components/fields.tsx';

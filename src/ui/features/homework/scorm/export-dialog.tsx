@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { useId, useState } from 'react';
 import type { Assignment } from '../../../../course/grading/assignment.ts';
-import { slugOf } from '../../../../course/grading/assignment-file.ts';
+import { slugOf } from '../../../../lib/slug.ts';
 import { Alert } from '../../../components/alert.tsx';
 import { Button } from '../../../components/button.tsx';
 import { lineField } from '../../../components/control-classes.ts';

@@ -15,10 +15,10 @@ import type { CourseChapter } from '../../../player/store/course.ts';
 import { type LessonStatus, lessonStatusOf, pathProgress } from '../../../player/store/course-progress.ts';
 import { levelNames } from '../../../player/store/incident-levels.ts';
 import type { Progress } from '../../../player/store/progress.ts';
+import { durationText } from '../../../player/text/duration-text.ts';
 import { PHONE } from '../../../state/breakpoints.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useMedia } from '../../../state/hooks.ts';
-import { durationText } from './duration-text.ts';
 
 const ROW = `${listRow} flex w-full flex-wrap items-start gap-x-1.5 px-1.5 py-[3px] aria-[current]:bg-accent-soft phone:py-1.5`;
 

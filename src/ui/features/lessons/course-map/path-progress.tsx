@@ -6,7 +6,7 @@ import { ProgressBar } from '../../../components/progress-bar.tsx';
 import { type CoursePath, essentials, requiredLessons } from '../../../player/store/course.ts';
 import { lessonToContinue, pathProgress } from '../../../player/store/course-progress.ts';
 import type { Progress } from '../../../player/store/progress.ts';
-import { durationText } from './duration-text.ts';
+import { durationText } from '../../../player/text/duration-text.ts';
 
 export function PathProgress({ path, progress }: { path: CoursePath; progress: Progress }): JSX.Element {
   const { title, lessons } = path;

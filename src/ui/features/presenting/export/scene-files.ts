@@ -2,9 +2,10 @@
 import { t } from '@lingui/core/macro';
 import { zipSync } from 'fflate';
 import type { Scene } from '../../../../course/talks/scene.ts';
+import { slugOf } from '../../../../lib/slug.ts';
 import type { ExportJob } from '../../../components/export-job.tsx';
 import { exportClip } from '../../../views/canvas/export/export-clip.ts';
-import { stillPng } from '../../../views/canvas/export/still.ts';
+import { pngOf, stageCanvas, stillPng } from '../../../views/canvas/export/still.ts';
 import { usePresenter } from '../presenter-state.ts';
 import { walkScene } from './walk-scene.ts';
 
@@ -18,16 +19,27 @@ export async function scenePictures(job: ExportJob): Promise<File> {
       const png = await stillPng(PICTURE_SIZE_PX);
       const number = String(files.length + 1).padStart(2, '0');
       const kind = steps[step]!.predict ? { before: t`Question`, after: t`Answer` }[phase] : '';
-      const name = fileName(`${number} ${kind} ${steps[step]!.title}`);
+      const name = slugOf(`${number} ${kind} ${steps[step]!.title}`);
       files.push([`${name}.png`, new Uint8Array(await png.arrayBuffer())]);
     },
   });
   const zip = zipSync(Object.fromEntries(files), { level: 0 });
-  return new File([zip], `${fileName(`swarmscope ${title}`)}.zip`, { type: 'application/zip' });
+  return new File([zip], `${slugOf(`swarmscope ${title}`)}.zip`, { type: 'application/zip' });
+}
+
+/** Returns a picture of the cluster at the end of each step. */
+export async function stepPictures(job: ExportJob): Promise<File[]> {
+  const files: File[] = [];
+  await walkScene(job, {
+    async holdStill({ step, phase }) {
+      if (phase === 'after') files.push(new File([await pngOf(await stageCanvas(PICTURE_SIZE_PX))], `${step + 1}.png`));
+    },
+  });
+  return files;
 }
 
 export function sceneClip(job: ExportJob): Promise<File> {
-  const name = fileName(`swarmscope ${currentScene().title}`);
+  const name = slugOf(`swarmscope ${currentScene().title}`);
   return exportClip(name, job, (writer) => walkScene(job, writer));
 }
 
@@ -36,9 +48,4 @@ function currentScene(): Scene {
   const stop = talk?.stops[positions[at]!.stop];
   if (stop?.kind !== 'scene') throw new Error(t`The presenter has left the scene.`);
   return stop.scene;
-}
-
-function fileName(text: string): string {
-  const words = text.slice(0, 70).match(/[\p{L}\p{N}]+/gu) ?? [];
-  return words.join('-').toLowerCase();
 }

@@ -19,6 +19,7 @@ import { pictureOfSides } from '../../../views/canvas/export/both-sides.ts';
 import { pngOf } from '../../../views/canvas/export/still.ts';
 import { readCast } from '../asciicast/read-cast.ts';
 import { castHosts, castOf } from '../asciicast/record-cast.ts';
+import { baseFileName } from './base-file-name.ts';
 import { EmbedCode } from './embed-code.tsx';
 import { buildHandout } from './handout.ts';
 import { realSwarmScript } from './real-swarm-script.ts';
@@ -59,8 +60,7 @@ export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; ha
       downloadBlob(name, new Blob([await make()], { type }));
       return t`Saved as ${name}.`;
     });
-  const saveSession = ({ at, file }: Shared) =>
-    download(`swarmscope-${Math.round(at / 1e6)}s.json`, 'application/json', () => file);
+  const saveSession = ({ file }: Shared) => download(`${baseName}.json`, 'application/json', () => file);
   const savePicture = () =>
     download(`${baseName}.png`, 'image/png', () =>
       pictureOfSides((side) => side.viewCanvas(undefined, mask)).then(pngOf),
@@ -121,11 +121,6 @@ async function playTerminal(host: string): Promise<void> {
   const cast = readCast(await terminalCast(host, unmasked));
   const { playCast } = await import('../asciicast/cast-player.tsx');
   if (cast) playCast(cast);
-}
-
-function baseFileName(): string {
-  const { start: scenario, snapshot } = useCluster.getState();
-  return `swarmscope-${scenario?.name.replace(/[^\w-]+/g, '-') ?? 'cluster'}-${Math.round((snapshot?.now ?? 0) / 1e6)}s`;
 }
 
 /** Returns, as JSON, the events that the worker still has, up to the time shown. */

@@ -1,0 +1,198 @@
+/** Handing out a teacher's lesson: its link, web page, handout, scene, embed and video. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Browser, Locator, Page } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { seriousFindings } from './support/axe.ts';
+import { openFile, openText } from './support/open.ts';
+import { PresenterBar } from './support/presenter-bar.ts';
+import { SwarmPage, test } from './support/swarm-page.ts';
+import { readVideo } from './support/video-file.ts';
+
+const LESSON = readFileSync(join(import.meta.dirname, 'testdata/week-7.lesson.md'), 'utf8');
+const TITLE = 'Week 7, <scaling> & failures';
+
+const button = (within: Page | Locator, name: string): Locator => within.getByRole('button', { name, exact: true });
+const dialog = (page: Page, name: string): Locator => page.getByRole('dialog', { name, exact: true });
+
+async function handOut(swarm: SwarmPage, way: string, text = LESSON): Promise<void> {
+  const { page } = swarm;
+  await swarm.open();
+  await openFile(page, { name: 'week-7.md', text }, 'Add it to Teach');
+  await button(page, 'Hand out').click();
+  await button(dialog(page, `Hand out ${TITLE}`), way).click();
+}
+
+/** Another browser profile, which has none of the teacher's work. */
+async function student(browser: Browser, offline = false): Promise<SwarmPage> {
+  return new SwarmPage(await (await browser.newContext({ offline })).newPage());
+}
+
+async function playFirstChapter(swarm: SwarmPage): Promise<void> {
+  const lesson = swarm.page.getByRole('region', { name: 'Lesson' });
+  await expect(lesson).toContainText('Remember </script> is only text here.');
+  await lesson.getByRole('button', { name: /docker service create/ }).click();
+  await swarm.advanceUntil('web runs', ({ tasks }) => tasks.filter(({ state }) => state === 'running').length === 2);
+}
+
+test('the link opens the lesson for a student, and its QR code fills the window', async ({ swarm, browser }) => {
+  const { page } = swarm;
+  await handOut(swarm, 'Share with the class');
+  const share = dialog(page, `Share ${TITLE}`);
+  const code = await share.getByRole('img', { name: 'QR code of the link' }).boundingBox();
+  expect(Math.min(code!.width, code!.height)).toBe(page.viewportSize()!.height);
+  await expect(share).toContainText('It leads to this computer');
+  expect(await seriousFindings(swarm, 'dialog')).toEqual([]);
+  const link = await share.getByLabel('Link to this lesson').inputValue();
+  await share.getByLabel('Address of your hosted Swarmscope').fill('https://example.org/swarm/?start=blank');
+  await expect(share.getByLabel('Link to this lesson')).toHaveValue(`https://example.org/swarm/${new URL(link).hash}`);
+  await expect(share).not.toContainText('It leads to this computer');
+
+  const other = await student(browser);
+  await other.openRunning(link);
+  await playFirstChapter(other);
+  await expect(other.page.getByRole('region', { name: 'Lesson' })).not.toContainText('RECORDED OUTPUT');
+  expect(other.errors).toEqual([]);
+});
+
+test('a link that is pasted opens, and one that was cut says so @long', async ({ swarm, page }) => {
+  await handOut(swarm, 'Share with the class');
+  const link = await page.getByLabel('Link to this lesson').inputValue();
+  await page.goto('about:blank');
+  await swarm.open(link.slice(0, -40));
+  await expect(dialog(page, 'The link could not be opened')).toContainText('This link is incomplete');
+  await openText(page, `Here is today's lesson: ${link}.`);
+  await playFirstChapter(swarm);
+});
+
+test('a long lesson says what its link is too long for @long', async ({ swarm, page }) => {
+  const noise = Array.from({ length: 450 }, (_, index) =>
+    Math.sin(index + 1)
+      .toString(36)
+      .slice(3, 11),
+  ).join('\n\n');
+  await handOut(swarm, 'Share with the class', `${LESSON}\n## Notes\n\n${noise}\n`);
+  const share = dialog(page, `Share ${TITLE}`);
+  await expect(share).toContainText('too long for a QR code');
+  await expect(share).toContainText('Some chat programs cut a link after 2,000 characters');
+  await expect(button(share, 'Save as a web page')).toBeVisible();
+});
+
+test('a password is replaced, unless the teacher keeps it @long', async ({ swarm, page, browser }) => {
+  await handOut(swarm, 'Share with the class', LESSON.replace('--replicas 2', '-e DB_PASSWORD=Zq8vLk2x --replicas 2'));
+  const shownTo = async (): Promise<Locator> => {
+    const other = await student(browser);
+    await other.openRunning(await page.getByLabel('Link to this lesson').inputValue());
+    return other.page.getByRole('region', { name: 'Lesson' });
+  };
+  await expect(await shownTo()).toContainText('DB_PASSWORD=placeholder1');
+  await page.getByLabel('Replace private values with placeholders').uncheck();
+  await expect(await shownTo()).toContainText('DB_PASSWORD=Zq8vLk2x');
+});
+
+test('the saved web page works offline from a disk, and can save and print in turn', async ({
+  swarm,
+  browser,
+}, info) => {
+  const coming = swarm.page.waitForEvent('download');
+  await handOut(swarm, 'Save as a web page');
+  expect((await coming).suggestedFilename()).toBe('week-7-scaling-failures.html');
+  await (await coming).saveAs(info.outputPath('lesson.html'));
+
+  const other = await student(browser, true);
+  const { page } = other;
+  await other.openRunning(pathToFileURL(info.outputPath('lesson.html')).href);
+  await playFirstChapter(other);
+  await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('web runs two tasks.');
+  await page.reload();
+  await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('A service');
+
+  await button(page, 'Teach').click();
+  await button(page, 'Hand out').click();
+  const copy = page.waitForEvent('download');
+  await button(page, 'Save as a web page').click();
+  await (await copy).saveAs(info.outputPath('copy.html'));
+  await page.keyboard.press('Escape');
+  await button(page, 'Print').click();
+  await expect(dialog(page, 'Print')).toContainText('The handout is ready', { timeout: 60_000 });
+  const third = await student(browser, true);
+  await third.openRunning(`${pathToFileURL(info.outputPath('copy.html')).href}?forcedownload=0`);
+  await playFirstChapter(third);
+  expect(await third.page.evaluate(() => document.lastChild?.textContent)).toContain('\nreact-dom ');
+  expect([...other.errors, ...third.errors]).toEqual([]);
+});
+
+test('the handout has a picture, the commands and the recap of each chapter', async ({ swarm, page }) => {
+  await handOut(swarm, 'Print');
+  await expect(dialog(page, 'Print')).toContainText('The handout is ready', { timeout: 60_000 });
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.locator('#root')).toBeHidden();
+  const chapters = page.locator('[data-printed] section');
+  await expect(chapters).toHaveText([
+    /^1\. A service.*node1 \$ docker service create.*web runs two tasks\.$/,
+    /^2\. Three tasks.*Where does the third task run\?.*docker service scale -d web=3$/,
+    /^3\. A look.*docker service ls$/,
+    '4. Your turnTake node3 out of service.node3 is drained',
+  ]);
+  await expect(page.locator('[data-printed] footer')).toHaveText('Answers 2: B');
+  const pictures = await chapters
+    .locator('img')
+    .evaluateAll((all: HTMLImageElement[]) => all.map(({ src, naturalWidth }) => ({ src, naturalWidth })));
+  expect(pictures.map(({ naturalWidth }) => naturalWidth)).toEqual([1920, 1920, 1920, 1920]);
+  expect(pictures[3]!.src).toBe(pictures[2]!.src);
+  // The lesson has played in a frame, beside the teacher's cluster.
+  expect((await swarm.snapshot()).machines).toHaveLength(5);
+});
+
+test('Present plays the lesson as a scene @long', async ({ swarm, page }) => {
+  await handOut(swarm, 'Present');
+  const presenter = new PresenterBar(page);
+  await presenter.expectAt(1);
+  await presenter.skipToNext();
+  await presenter.expectAt(2);
+  expect(await swarm.desiredTasks('web')).toHaveLength(2);
+});
+
+test('an embed plays its chapters, in a loop if it is asked to', async ({ swarm, page, browser }) => {
+  await handOut(swarm, 'Embed');
+  await page.getByLabel('First chapter').selectOption('2. Three tasks');
+  await page.getByLabel('Last chapter').selectOption('3. A look');
+  const preview = page.frameLocator('iframe[title="Preview"]');
+  await expect(preview.getByRole('region', { name: 'Scene' })).toContainText('Where does the third task run?');
+  await expect(preview.getByRole('complementary', { name: 'Presenter' })).toContainText('1/3');
+  await expect(preview.getByRole('button', { name: 'Speaker notes' })).toHaveCount(0);
+  await page.getByLabel('Play in a loop').check();
+  const code = await page.getByLabel('Embed code').inputValue();
+  expect(code).toContain('title="Week 7, &lt;scaling&gt; &amp; failures"');
+  await page.close();
+
+  const other = await student(browser);
+  await other.page.clock.install();
+  await other.openRunning(/src="(.*?)"/.exec(code)![1]!.replaceAll('&amp;', '&'));
+  const presenter = new PresenterBar(other.page);
+  for (const [position, tasks] of [
+    [1, 2],
+    [2, 3],
+    [3, 3],
+    [1, 2],
+  ] as const) {
+    await presenter.expectAt(position);
+    expect(await other.desiredTasks('web')).toHaveLength(tasks);
+    await other.page.clock.fastForward(4000);
+  }
+  expect(other.errors).toEqual([]);
+});
+
+test('a video shows one chapter, and is named after the lesson @long', async ({ swarm, page }) => {
+  await handOut(swarm, 'Video');
+  await page.getByLabel('First chapter').selectOption('3. A look');
+  await page.getByLabel('Last chapter').selectOption('3. A look');
+  const coming = page.waitForEvent('download', { timeout: 100_000 });
+  await button(page, 'Save a video').click();
+  expect((await coming).suggestedFilename()).toBe('week-7-scaling-failures-3.mp4');
+  const { frames, perSecond } = await readVideo(readFileSync(await (await coming).path()));
+  // Two pauses of 4 s, and the chapter's one second.
+  expect(frames / perSecond).toBeGreaterThan(8.5);
+  expect(frames / perSecond).toBeLessThan(12);
+});

@@ -1,0 +1,16 @@
+/** What each way of handing out a lesson is given. */
+import type { ReactNode } from 'react';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import type { Chapters } from '../../state/scene-frame.ts';
+
+export interface ExitProps {
+  /** The lesson as it may leave. */
+  lesson: Lesson;
+  /** Its file. */
+  file: string;
+  /** The chapters to propose. */
+  chapters: Chapters;
+  /** The choice about private values. Null if the lesson has none. */
+  privacy: ReactNode;
+  onClose(): void;
+}
