@@ -36,7 +36,7 @@ import {
 import { clientTargets } from './client-targets.ts';
 import { registryAt, registryUsers, storePush } from './cluster-registries.ts';
 import { withReport } from './command-log.ts';
-import { directoryOf, idLocator } from './directory.ts';
+import { decisionsBehind, directoryOf, idLocator } from './directory.ts';
 import { applyFault } from './faults.ts';
 import { formCluster } from './form-cluster.ts';
 import { Hardware, type HardwareState, initialHardware } from './hardware/hardware.ts';
@@ -605,6 +605,16 @@ export class Cluster {
   /** True while it repeats the random decisions of a saved run. */
   get isSteered(): boolean {
     return this.kernel.decisions.isSteered;
+  }
+
+  /** True while those are the decisions of a kept lesson. */
+  get isSteeredByLesson(): boolean {
+    return this.kernel.decisions.isLesson;
+  }
+
+  /** Returns the decisions that have made the ids which these words abbreviate. */
+  decisionsBehind(words: readonly string[]): Decisions {
+    return decisionsBehind(this.state.kernel.seed, this.decisions(), words);
   }
 
   /** Repeats the decisions of a saved run from now on; null ends that. */

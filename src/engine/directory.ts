@@ -1,5 +1,5 @@
 /** The ids, versions and secrets that requests refer to, with their names: what a replay needs to adapt a recorded request. */
-import type { DirectoryEntry } from '../protocol/replay.ts';
+import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import { BASE36, HEX, letters } from './kernel/ids.ts';
 import type { KernelState } from './kernel/kernel.ts';
 import { drawn, streamAt } from './kernel/random.ts';
@@ -53,4 +53,21 @@ export function idLocator({ seed, random }: KernelState): (id: string) => number
     return text;
   });
   return (id) => texts.map((text) => text.indexOf(id)).find((position) => position >= 0) ?? null;
+}
+
+/** The length of the longest id. */
+const ID_LENGTH = 64;
+
+/** Returns those decisions that lead to an id which begins with one of these words. */
+export function decisionsBehind(seed: number, decisions: Decisions, words: readonly string[]): Decisions {
+  const found: Decisions = {};
+  for (const [purpose, alphabet] of ID_STREAMS)
+    for (const [subject, positions] of Object.entries(decisions[purpose] ?? {})) {
+      const last = positions.findLastIndex((position) => {
+        const id = letters(streamAt(seed, purpose, Number(position)), alphabet, ID_LENGTH);
+        return words.some((word) => id.startsWith(word));
+      });
+      if (last >= 0) found[purpose] = { ...found[purpose], [subject]: positions.slice(0, last + 1) };
+    }
+  return found;
 }

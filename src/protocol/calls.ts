@@ -41,8 +41,11 @@ import type { Fit } from './fit.ts';
 import type { Deployment, DeployRequest, ImportRequest, SharedItem } from './import.ts';
 import { MASKED_AS } from './import.ts';
 import type { Inventory } from './inventory.ts';
+import type { Lecture, LectureReplay, ReplayPlan } from './kept-lecture.ts';
+import type { PageNote } from './lecture-note.ts';
 import type { LessonProblem } from './lesson-problem.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
+import { pageNoteSchema } from './page-note-schema.ts';
 import type { ReplayReport } from './replay.ts';
 import type { RequestRef, TypedRequest } from './request-story.ts';
 import type { CommandTrace } from './sheet-trial.ts';
@@ -65,6 +68,8 @@ import type {
   SharedScreen,
   TimeState,
 } from './worker-messages.ts';
+
+const keptValues = v.optional(v.union([flag, v.literal('needed')]));
 
 /** It names no type of valibot, which programs that use the library's types do not have. */
 interface Call<Fields, Answer = void> {
@@ -117,12 +122,13 @@ export const CALLS = {
     ),
     continues: v.optional(flag),
   }).answers<{ result: ButtonResult; eventCount: number }>(),
-  /** `timeout` is in virtual seconds. */
+  /** `timeout` is in virtual seconds. With `carriesOver`, the host's terminal gets the shell's directory and variables. */
   run: call({
     host: text,
     command: text,
     columns: v.optional(terminalSize),
     timeout: v.optional(nonNegative),
+    carriesOver: v.optional(flag),
   }).answers<{ result: RunResult }>(),
   request: call({
     host: text,
@@ -246,6 +252,8 @@ export const CALLS = {
   /** The user's latest request by the moment shown, however old it is. */
   'typed-request': call({}).answers<{ typed: TypedRequest | null }>(),
   branch: call({ id: integer() }),
+  /** Notes in the history what only the page knows. */
+  note: call({ note: typed<PageNote>(pageNoteSchema) }),
   /** Undoes the last action, unless it began before the event `floor`. */
   undo: call({ floor: v.optional(integer()) }).answers<{ action: UserAction | null }>(),
   /** Puts back what the last Undo has cut off. The action is null if there was nothing to do. */
@@ -354,6 +362,14 @@ export const CALLS = {
   'supply-files': call({ host: text, files: v.record(text, text) }).answers<{ written: number }>(),
   /** `command` is the last one that the page has typed on the host. */
   'trace-command': call({ host: text, command: text }).answers<{ trace: CommandTrace }>(),
+  /** Turns the current branch into chapters. Null if `cancel-playtest` has named this `run`, as below. */
+  'read-lecture': call({ run: text, privateValues: keptValues, published: v.optional(v.unknown()) }).answers<{
+    lecture: Lecture | null;
+  }>(),
+  /** Plays these chapters in a cluster of their own, and compares it with the class's. */
+  'replay-lecture': call({ run: text, plan: typed<ReplayPlan>(v.looseObject({})) }).answers<{
+    replay: LectureReplay | null;
+  }>(),
   'cancel-playtest': call({ run: text }).answers<{ wasRunning: boolean }>(),
   /** Repeats an experiment of the latest failure test in a branch of the cluster, and plays it. */
   'watch-experiment': call({ id: text }),
@@ -379,7 +395,7 @@ export const CALLS = {
   share: call({
     lens: text,
     marks: v.optional(marks),
-    privateValues: v.optional(v.union([flag, v.literal('needed')])),
+    privateValues: keptValues,
     published: v.optional(v.unknown()),
     screen: v.optional(typed<SharedScreen>(screenSchema)),
   }).answers<{

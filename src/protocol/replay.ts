@@ -7,6 +7,14 @@ import type { Micros } from './events.ts';
  */
 export type Decisions = Record<string, Record<string, (number | string)[]>>;
 
+/**
+ * Topics that are not random streams. `leader`: by host, the milliseconds at which it won. `placement`: by slot, the
+ * hosts of its tasks. `succession`: under `leaders`, the winners in order. Only a kept lesson has that.
+ */
+export const LEADER = 'leader';
+export const PLACEMENT = 'placement';
+export const SUCCESSION = 'succession';
+
 /** The state of a cluster that a user sees. Values are in Docker's own words, such as `ready active manager`. */
 export interface Summary {
   leader: string | null;

@@ -48,6 +48,8 @@ export interface InputStream {
 /** A document in the editor, with the handler for the editor's requests. */
 export interface EditedText extends Omit<EditorDocument, 'id' | 'host'> {
   answer(question: EditorQuestion): EditorAnswer;
+  /** Returns where the text goes if it is saved under this name. After `ssh`, that is another host. */
+  locate(name: string): { host: string; path: string };
 }
 
 /** Files of one host's shell, kept with the host: absolute paths to text. */

@@ -59,6 +59,8 @@ export class TerminalSession {
   readonly shell: Shell;
   /** Called with each command line before it runs. */
   onCommand: (source: string) => void = () => {};
+  /** Called when it has ended, with what it has read from the keyboard. */
+  onEnd: (status: number, stdin: string) => void = () => {};
   /** Called with the current line whenever it is drawn, and with null while a command runs. */
   onLine: (line: string | null) => void = () => {};
   /** Called with the commands given to `type` that Ctrl-C or Ctrl-Z has discarded before their turn. */
@@ -155,6 +157,11 @@ export class TerminalSession {
   type(command: string): void {
     this.#typed.push(command);
     if (!this.#running) this.#nextTyped();
+  }
+
+  /** Call it after the shell's directory has been changed from outside. */
+  redrawPrompt(): void {
+    if (!this.#running) this.#draw();
   }
 
   /** A line that was run elsewhere becomes the newest one of the history here. */
@@ -325,6 +332,7 @@ export class TerminalSession {
     this.#input.open(running.signal);
     const io = { stdin: this.#input, stdout: output, stderr: output, signal: running.signal };
     const status = await this.shell.execute(source, io);
+    this.onEnd(status, this.#input.consumed);
     const hint = status === 0 || status === INTERRUPTED ? null : pasteHint(source);
     if (hint) this.#notes.push(noteLine(hint));
     this.#input.close();
@@ -462,6 +470,8 @@ class TerminalInput implements ShellInput {
   #ended = false;
   #signal: CancelSignal | null = null;
   #wake: (() => void) | null = null;
+  /** What the running command has read. */
+  consumed = '';
   /** Keys go to the program as they are. */
   isRaw = false;
 
@@ -485,6 +495,7 @@ class TerminalInput implements ShellInput {
     this.isRaw = false;
     this.#line = [];
     this.#ready = '';
+    this.consumed = '';
     this.#ended = false;
   }
 
@@ -535,6 +546,7 @@ class TerminalInput implements ShellInput {
     while (this.#ready === '' && !isOver()) await this.#wait(signal);
     const text = this.#ready;
     this.#ready = '';
+    this.consumed += text;
     if (text === '') this.#ended = false;
     return text === '' ? null : text;
   }
@@ -555,5 +567,6 @@ class TerminalInput implements ShellInput {
 
   unread(text: string): void {
     this.#ready = text + this.#ready;
+    this.consumed = this.consumed.slice(0, this.consumed.length - text.length);
   }
 }

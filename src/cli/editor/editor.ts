@@ -86,6 +86,7 @@ function open(
     line,
     readOnly,
     answer: (question) => answer(process, name, question),
+    locate: (saved) => ({ host: process.host.name, path: resolvePath(process.cwd, saved) }),
   };
 }
 

@@ -55,6 +55,11 @@ export type Block =
   /** Marks where the step's question appears. */
   | { kind: 'question' };
 
+/** Takes a text literally, except that backquotes mark code. */
+export function splitCode(text: string): Text {
+  return text.split(/`([^`\n]+)`/).map((part, index) => ({ kind: index % 2 === 1 ? 'code' : 'text', text: part }));
+}
+
 export function plainText(text: Text): string {
   return text.map((inline) => inline.text).join('');
 }

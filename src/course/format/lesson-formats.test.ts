@@ -31,8 +31,16 @@ describe('a lesson from the form', () => {
     },
   );
 
+  test('keeps the lines of a command', () => {
+    const command = 'echo "a\nwait 1\n\n> b \\\n  ```\n# c"';
+    const { text, extension } = lessonFileOf(
+      formatOne({ title: 'One', text: ['a'], solution: [`node1: ${command}`, 'wait 2'] }),
+    );
+    expect([extension, read(text).steps[0].solution]).toEqual(['md', [`node1: ${command}`, 'wait 2']]);
+  });
+
   test('stays in format 1 if Markdown would change a command', () => {
-    const lesson = formatOne({ title: 'One', text: ['[node1: echo "a\nwait 1"]'] });
+    const lesson = formatOne({ title: 'One', text: ['[node1: echo "a \nwait 1"]'] });
     expect(lessonFileOf(lesson).extension).toBe('json');
     expect(read(lessonFileOf(lesson).text)).toEqual(lesson);
   });

@@ -16,7 +16,7 @@ export function readWithSource(source: string, id: string): Lesson {
   return { ...readAttempts(source, id)[0]!, source };
 }
 
-/** Returns the lesson's Markdown, or null if that would lose something, such as a command of several lines. */
+/** Returns the lesson's Markdown, or null if that would lose something, such as a space at the end of a line. */
 export function markdownOf(lesson: Lesson): string | null {
   if (lesson.source !== undefined) return lesson.source;
   if (lesson.steps.some(({ text }) => firstInvalidButton(text) !== null)) return null;

@@ -12,7 +12,7 @@ import { faultLabel } from './fault-text.ts';
 /** Placeholders for the swarm's join tokens, which are filled in when the command runs. */
 export const joinTokens = { '{{worker-token}}': 'Worker', '{{manager-token}}': 'Manager' } as const;
 
-const MAX_WAIT_SECONDS = 3600;
+export const MAX_WAIT_SECONDS = 3600;
 const MAX_PORT = 65_535;
 export const MAX_CLIENT_RATE = 100;
 

@@ -69,19 +69,11 @@ describe('goals are proposed for', () => {
     ],
   ])('%s', (_, change, said) => {
     const [before, now] = [picture(), picture(change)];
-    const goals = proposeGoals(before, now, []);
+    const goals = proposeGoals(before, now);
     expect(goals.map(({ say }) => say)).toEqual(said);
     for (const goal of goals) {
       const step = { title: '', text: [], goals: [goal] };
       expect([new StepWatch(step, before).state.done, new StepWatch(step, now).state.done]).toEqual([false, true]);
     }
-  });
-
-  it('read-only commands, once each', () => {
-    const commands = ['docker  service ls', 'docker service ls | cat', 'docker service scale web=3', 'docker ps'];
-    expect(proposeGoals(picture(), picture(), commands).map(({ say }) => say)).toEqual([
-      'You have run docker service ls',
-      'You have run docker ps',
-    ]);
   });
 });

@@ -1,14 +1,14 @@
-/** Proposes goals to the lesson editor: one for each change since the step began, and one per read-only command. */
+/** Derives goals from two snapshots: one for each change in the services, nodes, hosts and the Raft group. */
 
 import { t } from '@lingui/core/macro';
 import { assess } from '../../diagnosis/assessment/assess.ts';
-import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
-import type { Check, StateCheck } from '../format/check.ts';
+import { withoutDigest } from '../../docker/image-reference.ts';
+import type { MachineView, NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
+import type { StateCheck } from '../format/check.ts';
 import type { Goal } from '../format/lesson.ts';
 import { actingLeader, stateVerdict } from './state-checks.ts';
 
-/** `commands` are those that were run since the step began. */
-export function proposeGoals(before: Snapshot, now: Snapshot, commands: readonly string[]): Goal[] {
+export function proposeGoals(before: Snapshot, now: Snapshot): Goal[] {
   return [
     ...before.services
       .filter(({ name }) => !now.services.some((service) => service.name === name))
@@ -18,7 +18,7 @@ export function proposeGoals(before: Snapshot, now: Snapshot, commands: readonly
     ...raftGoals(before, now),
     ...now.nodes.flatMap((node) => nodeGoals(node, before)),
     ...machineGoals(before, now),
-    ...readOnlyGoals(commands),
+    ...volumeGoals(before, now),
   ];
 }
 
@@ -27,7 +27,8 @@ function removedServiceGoal({ name }: ServiceView): Goal {
 }
 
 function serviceGoals(service: ServiceView, before: Snapshot): Goal[] {
-  const { name, desired, running, image } = service;
+  const { name, desired, running } = service;
+  const image = withoutDigest(service.image);
   const previous = before.services.find((other) => other.name === name);
   const goals: Goal[] = [];
   if (previous?.desired !== desired || previous.running !== running)
@@ -36,8 +37,13 @@ function serviceGoals(service: ServiceView, before: Snapshot): Goal[] {
         ? { say: t`Running ${name} tasks: ${running}`, check: { service: name, desired, running } }
         : { say: t`Desired replicas of ${name}: ${desired}`, check: { service: name, desired } },
     );
-  if (previous && previous.image !== image)
+  if (previous?.image !== service.image)
     goals.push({ say: t`${name} uses the image ${image}`, check: { service: name, image } });
+  if (previous && previous.image !== service.image && service.updateStatus?.state.endsWith('completed') && running > 0)
+    goals.push({
+      say: t`All tasks of ${name} run ${image}`,
+      check: { tasks: name, count: running, state: 'running', image },
+    });
   // A count that held before is not a goal: the tasks have only moved or been replaced.
   return goals.filter(({ check }) => !stateVerdict(check as StateCheck, before).holds);
 }
@@ -88,8 +94,12 @@ const availabilities = { active: 'Active', pause: 'Pause', drain: 'Drain' } as c
 
 function nodeGoals(node: NodeView, before: Snapshot): Goal[] {
   const { machine, state, availability, role, labels } = node;
-  const previous = before.nodes.find((other) => other.machine === machine);
-  if (!previous) return [];
+  // Which hosts join, and in which role, is left to the student. The counts cover that.
+  const previous = before.nodes.findLast((other) => other.machine === machine) ?? {
+    ...node,
+    availability: 'active',
+    labels: {} as NodeView['labels'],
+  };
   const goals: Goal[] = [];
   if (previous.state !== state && (state === 'down' || state === 'ready'))
     goals.push({
@@ -109,6 +119,9 @@ function nodeGoals(node: NodeView, before: Snapshot): Goal[] {
   for (const [key, value] of Object.entries(labels))
     if (previous.labels[key] !== value)
       goals.push({ say: t`${machine} has the label ${key}=${value}`, check: { node: machine, label: [key, value] } });
+  for (const [key, value] of Object.entries(previous.labels))
+    if (!(key in labels))
+      goals.push({ say: t`${machine} has no label ${key}`, check: { not: { node: machine, label: [key, value] } } });
   return goals;
 }
 
@@ -116,8 +129,8 @@ function machineGoals(before: Snapshot, now: Snapshot): Goal[] {
   return now.machines.flatMap((machine): Goal[] => {
     const { name, power, cable } = machine;
     const previous = before.machines.find((other) => other.name === name);
-    if (!previous) return [];
-    const goals: Goal[] = [];
+    if (!previous) return [{ say: t`The host ${name} exists`, check: { machine: name, power } }];
+    const goals = power && previous.power ? runningHostGoals(machine, previous) : [];
     if (previous.power !== power)
       goals.push({
         say: power ? t`${name} is powered on` : t`${name} is powered off`,
@@ -132,10 +145,54 @@ function machineGoals(before: Snapshot, now: Snapshot): Goal[] {
   });
 }
 
-const readOnlyCommand =
-  /\bdocker (?:(?:service|node|stack|container|image|network|volume|secret|config) )?(?:ls|ps|inspect|logs|info)\b/;
+function runningHostGoals(machine: MachineView, previous: MachineView): Goal[] {
+  const { name } = machine;
+  const goals: Goal[] = [];
+  const daemon = machine.daemon === 'running';
+  if (daemon !== (previous.daemon === 'running'))
+    goals.push({
+      say: daemon ? t`The daemon on ${name} runs` : t`The daemon on ${name} does not run`,
+      check: { machine: name, daemon },
+    });
+  const isOpen = ({ closedPorts = [] }: MachineView): boolean => closedPorts.length === 0;
+  const open = { machine: name, ports: 'open' } as const;
+  if (isOpen(machine) !== isOpen(previous))
+    goals.push(
+      isOpen(machine)
+        ? { say: t`All ports of ${name} are open`, check: open }
+        : { say: t`A port of ${name} is closed`, check: { not: open } },
+    );
+  if (machine.swarm === 'inactive' && previous.swarm !== 'inactive')
+    goals.push({ say: t`${name} has left the swarm`, check: { machine: name, swarm: 'inactive' } });
+  const [had, has] = [ownContainers(previous), ownContainers(machine)];
+  for (const container of has.filter((one) => !had.includes(one)))
+    goals.push({ say: t`The container ${container} runs on ${name}`, check: { machine: name, container } });
+  for (const container of had.filter((one) => !has.includes(one)))
+    goals.push({
+      say: t`The container ${container} no longer runs on ${name}`,
+      check: { not: { machine: name, container } },
+    });
+  return goals;
+}
 
-function readOnlyGoals(commands: readonly string[]): Goal[] {
-  const typed = new Set(commands.flatMap((command) => readOnlyCommand.exec(command.replace(/\s+/g, ' '))?.[0] ?? []));
-  return [...typed].map((words) => ({ say: t`You have run ${words}`, check: { typed: words } satisfies Check }));
+/** The running containers that belong to no task. */
+export const ownContainers = ({ containers = [] }: MachineView): string[] =>
+  containers.filter(({ taskId, state }) => taskId === null && state === 'running').map(({ name }) => name);
+
+/** Leaves out the volumes that a service mounts, because its own goal names them, and placement decides where they are. */
+function volumeGoals(before: Snapshot, now: Snapshot): Goal[] {
+  const namesIn = ({ machines }: Snapshot): string[] =>
+    machines
+      .flatMap(({ volumes = [] }) => volumes.map(({ name }) => name))
+      .filter((name) => !/^[0-9a-f]{64}$/.test(name));
+  const [had, has] = [new Set(namesIn(before)), new Set(namesIn(now))];
+  const mounted = now.services.flatMap(({ mounts = [] }) => mounts.map(({ source }) => source));
+  return [
+    ...[...has]
+      .filter((volume) => !had.has(volume) && !mounted.includes(volume))
+      .map((volume) => ({ say: t`The volume ${volume} exists`, check: { volume } })),
+    ...[...had]
+      .filter((volume) => !has.has(volume))
+      .map((volume) => ({ say: t`The volume ${volume} is gone`, check: { not: { volume } } })),
+  ];
 }

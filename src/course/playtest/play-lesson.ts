@@ -13,7 +13,7 @@ import { isMessage } from '../trials/trials.ts';
 import { StepPlayer } from './step-player.ts';
 
 /** Seconds that a step may take after its solution, for elections, grace periods and restarts. */
-const STEP_TIMEOUT_SECONDS = 90;
+export const STEP_TIMEOUT_SECONDS = 90;
 /** Seconds that a slow learner reads each step before acting. */
 const READING_SECONDS = 30;
 

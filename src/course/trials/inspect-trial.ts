@@ -27,7 +27,7 @@ export async function readObject<Body>(sandbox: Sandbox, host: string, address: 
 }
 
 /** Follows a path through objects and through every item of a list. A key may contain dots, as labels do. */
-function valuesAt(value: unknown, path: string): unknown[] {
+export function valuesAt(value: unknown, path: string): unknown[] {
   if (Array.isArray(value)) return value.flatMap((item) => valuesAt(item, path));
   if (value === null || value === undefined) return [];
   if (path === '') return [value];

@@ -19,7 +19,7 @@ import { type StepState, StepWatch } from '../goals/step-watch.ts';
 import { connect } from './calls.ts';
 
 /** A command gets Ctrl-C after this many virtual seconds. */
-const COMMAND_SECONDS = 90;
+export const COMMAND_SECONDS = 90;
 const SECONDS_AFTER_MOVE = 0.1;
 const COLUMNS = 120;
 /** The interval between snapshots. Goals that depend on events are exact regardless. */

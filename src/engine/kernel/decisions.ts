@@ -6,20 +6,23 @@
  * Logging draws nothing and emits nothing. A run that is not steered is the same with and without it.
  * Steering stays within the rules: a task goes to its saved node only if that node passes the filters, and an election
  * is steered by losing votes for other candidates. It ends at the saved moment.
+ *
+ * A lesson that was kept from a lecture runs at the student's pace, so it names only the order of its leaders. The next
+ * of them, the favourite, gets the shortest election timeout.
  */
 
 import { cached } from '../../lib/cached.ts';
 import type { Micros } from '../../protocol/events.ts';
-import { type Decisions, MAX_DECISIONS, MAX_DRAW_POSITION } from '../../protocol/replay.ts';
+import {
+  type Decisions,
+  LEADER,
+  MAX_DECISIONS,
+  MAX_DRAW_POSITION,
+  PLACEMENT,
+  SUCCESSION,
+} from '../../protocol/replay.ts';
 
 type Value = number | string;
-
-/**
- * Topics that are not random streams. `leader`: by host, the milliseconds at which it won. `placement`: by task, its
- * host.
- */
-export const LEADER = 'leader';
-export const PLACEMENT = 'placement';
 
 const ID_TOPICS = ['ids', 'container-ids'];
 
@@ -36,6 +39,8 @@ export interface DecisionState {
   used: Set<string>;
   /** The decisions to repeat. */
   steering: Decisions | null;
+  /** How many leaders of the succession have had their turn, and when the favourite's election timer runs out. */
+  succession?: { past: number; dueAt?: Micros };
 }
 
 export function initialDecisions(): DecisionState {
@@ -66,6 +71,7 @@ export class DecisionLog {
 
   note(topic: string, subject: string, value: Value): void {
     const { log, counts, used } = this.state;
+    if (topic === LEADER) this.passFavourite(subject);
     const isPosition = typeof value === 'number' && topic !== LEADER;
     if (this.count(topic) >= MAX_DECISIONS || (isPosition && value > MAX_DRAW_POSITION)) return;
     log.push(topic, subject, value);
@@ -86,6 +92,30 @@ export class DecisionLog {
       return now >= at - ahead && now <= at + ELECTION_WINDOW;
     };
     return !isDue(host, ELECTION_WINDOW) && Object.keys(wins).some((winner) => isDue(winner, lead));
+  }
+
+  /** True while a kept lesson's decisions are repeated. They hold for any timing, so a new branch keeps them. */
+  get isLesson(): boolean {
+    return this.state.steering?.[SUCCESSION] !== undefined;
+  }
+
+  /** The host that should win the next election, if a lesson names one. */
+  get favourite(): Value | undefined {
+    return this.state.steering?.[SUCCESSION]?.leaders?.[this.state.succession?.past ?? 0];
+  }
+
+  get favouriteDueAt(): Micros | undefined {
+    return this.state.succession?.dueAt;
+  }
+
+  set favouriteDueAt(dueAt: Micros) {
+    this.state.succession = { past: this.state.succession?.past ?? 0, dueAt };
+  }
+
+  /** Moves on in the succession to the leader after this host, which has won or cannot win. */
+  passFavourite(host: string): void {
+    const index = this.state.steering?.[SUCCESSION]?.leaders?.indexOf(host, this.state.succession?.past) ?? -1;
+    if (index >= 0) this.state.succession = { past: index + 1 };
   }
 
   /** The result is shared between calls and must not be changed. */
@@ -113,7 +143,7 @@ export class DecisionLog {
 /** The highest position that the decisions use in each random stream. */
 export function lastPositions(decisions: Decisions): [stream: string, position: number][] {
   return Object.entries(decisions)
-    .filter(([topic]) => topic !== LEADER && topic !== PLACEMENT)
+    .filter(([topic]) => ![LEADER, PLACEMENT, SUCCESSION].includes(topic))
     .map(([topic, subjects]) => {
       const positions = Object.values(subjects).flatMap((values) => values.filter((one) => typeof one === 'number'));
       return [topic, Math.max(0, ...positions)];

@@ -93,8 +93,8 @@ export class CommandRunner {
   #adopted: Snapshot['machines'] | null = null;
   /** Called when a program has changed a node's power or daemon. */
   onFault: () => void = () => {};
-  /** Called when a command line is run in a shell that `ssh` has opened. */
-  onRemoteCommand: (host: string, command: string) => void = () => {};
+  /** Called when a command line is run in a shell that `ssh` has opened. Returns the listener for its end. */
+  onRemoteCommand: (host: string, command: string) => TerminalSession['onEnd'] = () => () => {};
 
   /** `homeFiles` are put in every host's home directory. `kept` holds the saved disks of hosts. */
   constructor(
@@ -121,6 +121,11 @@ export class CommandRunner {
   host(name: string): HostContext | undefined {
     this.#addMissingHosts();
     return this.#hosts.get(name);
+  }
+
+  /** The shell in which `start` and `run` have run a host's commands. */
+  scriptShell(host: string): Shell | undefined {
+    return this.#shells.get(host);
   }
 
   /** True if a script has run a command, or a disk has changed. */
@@ -368,7 +373,9 @@ export class CommandRunner {
       logIn: (write, { columns, rows }, edit) => {
         const session = new TerminalSession(this.#newShell(name, route), completers, write, columns, rows);
         session.openEditor = edit;
-        session.onCommand = (command) => this.onRemoteCommand(name, command);
+        session.onCommand = (command) => {
+          session.onEnd = this.onRemoteCommand(name, command);
+        };
         const left = new Promise<number>((resolve) => {
           session.onLeave = resolve;
         });

@@ -32,6 +32,7 @@ export function countUserInputs(inputs: readonly SessionInput[]): number {
     input.kind === 'rules' ||
     input.kind === 'report' ||
     input.kind === 'typed' ||
+    input.kind === 'note' ||
     (index === 0 && input.kind === 'load-start' && input.order.ambient === true);
   return inputs.filter((input, index) => !isAutomatic(input, index)).length;
 }

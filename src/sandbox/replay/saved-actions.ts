@@ -1,22 +1,13 @@
 /** Gives replayed branches their Undo. This file imports valibot, so the worker loads it lazily. */
 import * as v from 'valibot';
-import { isFaultKind } from '../../protocol/fault-checks.ts';
 import { type ActionLog, isChange, NO_ACTIONS, withChange } from '../history/action-log.ts';
 import { type Branch, isBefore } from '../history/time-travel.ts';
-import { inputSchema } from '../saved/session-schema.ts';
+import { actionSchema, inputSchema } from '../saved/session-schema.ts';
 import type { OpenedSession } from './replay-session.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 export const positionSchema = v.object({ at: v.pipe(v.number(), v.minValue(0)), executed: count, inputs: count });
 
-export const actionSchema = v.variant('kind', [
-  v.object({ kind: v.literal('command'), host: v.string(), command: v.string() }),
-  v.object({ kind: v.literal('fault'), fault: v.object({ kind: v.custom(isFaultKind) }) }),
-  v.object({ kind: v.literal('add-node'), role: v.picklist(['manager', 'worker']) }),
-  v.object({ kind: v.literal('clients'), perSecond: v.number(), visitors: v.optional(v.boolean()) }),
-  v.object({ kind: v.literal('rush-hour'), service: v.string() }),
-  v.object({ kind: v.literal('request'), method: v.string(), path: v.string() }),
-]);
 const logged = v.object({ action: actionSchema, after: count, serial: count, position: positionSchema });
 
 const logSchema = v.object({

@@ -11,6 +11,7 @@ import { isFaultKind } from '../../protocol/fault-checks.ts';
 import { FIREWALL_OPTIONS, UFW_ACTIONS } from '../../protocol/firewall.ts';
 import { SWARM_PARTS } from '../../protocol/host-files.ts';
 import { ASSUMPTION_KINDS } from '../../protocol/import.ts';
+import { pageNoteSchema } from '../../protocol/page-note-schema.ts';
 import { MAX_DECISIONS, MAX_DRAW_POSITION } from '../../protocol/replay.ts';
 import { EXAMPLE_NAMES, MAX_HOSTS, UPDATE_STATES } from '../../protocol/start.ts';
 import { jsonObject } from '../../protocol/untrusted.ts';
@@ -319,6 +320,25 @@ const commandReport = v.variant('is', [
   v.object({ is: v.literal('built'), images: texts }),
 ]);
 
+export const actionSchema = v.variant('kind', [
+  v.object({ kind: v.literal('command'), host: v.string(), command: v.string() }),
+  v.object({ kind: v.literal('fault'), fault: v.object({ kind: v.custom(isFaultKind) }) }),
+  v.object({ kind: v.literal('add-node'), role: v.picklist(['manager', 'worker']) }),
+  v.object({ kind: v.literal('clients'), perSecond: v.number(), visitors: v.optional(v.boolean()) }),
+  v.object({ kind: v.literal('rush-hour'), service: v.string() }),
+  v.object({ kind: v.literal('request'), method: v.string(), path: v.string() }),
+]);
+
+const lectureNote = v.variant('is', [
+  v.object({ is: v.literal('typed'), line: count(), host: name, command: v.string() }),
+  v.object({ is: v.literal('ended'), line: count(), exit: v.number(), stdin: v.optional(v.string()) }),
+  v.object({ is: v.literal('saved'), host: name, file: v.optional(v.object({ path: v.string(), text: v.string() })) }),
+  v.object({ is: v.literal('clicked') }),
+  v.object({ is: v.literal('undone'), action: actionSchema }),
+  v.object({ is: v.literal('followed'), sentAt: v.number() }),
+  ...pageNoteSchema.options,
+]);
+
 const input = <Kind extends string, Fields extends v.ObjectEntries>(kind: Kind, fields: Fields) =>
   v.object({ kind: v.literal(kind), at: time, after: numberUpTo(), ...fields });
 
@@ -338,5 +358,6 @@ export const inputSchema = v.variant('kind', [
   input('rules', { earlier }),
   input('reseed', { seed: v.pipe(v.number(), v.safeInteger()) }),
   input('typed', { host: name, command: v.string() }),
+  input('note', { note: lectureNote }),
   input('steer', { decisions: v.nullable(decisions) }),
 ]);

@@ -8,6 +8,7 @@ import type { AdvanceOptions } from '../../engine/cluster.ts';
 import type { Luck } from '../../engine/vary.ts';
 import type { EarlierRules, Formation } from '../../protocol/earlier-rules.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
+import type { LectureNote } from '../../protocol/lecture-note.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
 import type { Decisions } from '../../protocol/replay.ts';
 import type { World } from './world.ts';
@@ -29,7 +30,8 @@ export type SessionInput =
   /** A copy for What if gets other luck. No saved work has this input. */
   | { kind: 'vary'; luck: Luck }
   /** A command line is run during a graded challenge. Its effects are inputs of their own. */
-  | { kind: 'typed'; host: string; command: string };
+  | { kind: 'typed'; host: string; command: string }
+  | { kind: 'note'; note: LectureNote };
 
 export type RecordedInput = { at: Micros; after: number } & SessionInput;
 
@@ -79,6 +81,11 @@ export class SessionRecording {
   /** False if the recording overflowed. Anything after that point cannot be replayed. */
   get complete(): boolean {
     return this.#complete;
+  }
+
+  /** True once a student has taken over a graded challenge. */
+  get isGraded(): boolean {
+    return this.#inputs.some(({ kind }) => kind === 'reseed');
   }
 
   /** Returns a new recording with the first `inputs` inputs, followed by `more`. */
@@ -133,6 +140,7 @@ export function applyInput(world: World, input: SessionInput): void {
     case 'vary':
       return world.vary(input.luck);
     case 'typed':
+    case 'note':
       return;
   }
 }

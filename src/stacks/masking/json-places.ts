@@ -23,8 +23,8 @@ const EVENT_ATTRIBUTE = /^(name|image|container|execID|driver|type)$|\.(old|new)
 const SYNTAX = /^(traefik\.|TRAEFIK_|(TZ|LANG|LANGUAGE|LC_ALL|PATH)$)|swarmscope/;
 const KINDS: readonly (readonly [key: RegExp, kind: PlaceKind])[] = [
   [/^(password|identitytoken|registrytoken|auth|SigningCAKey|Worker|Manager)$/i, 'secret'],
-  [/^(message|Message|Err|Error|Warnings?|word|title)$/, 'output'],
-  [/^(commands?|body|changes|comment|Action|status)$/, 'text'],
+  [/^(message|Message|Err|Error|Warnings?|word|title|answer)$/, 'output'],
+  [/^(commands?|stdin|body|changes|comment|Action|status)$/, 'text'],
   [/^(filters|echoes)$/, 'echo'],
 ];
 /** The simulated hosts are in this network, unless they copy real ones. */

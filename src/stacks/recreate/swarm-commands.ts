@@ -18,6 +18,9 @@ export interface SwarmObjects {
   services: api.Service[];
 }
 
+export type NewNetwork = Pick<api.Network, 'Name'> & Partial<api.Network>;
+type NamedNetwork = Pick<api.Network, 'Id' | 'Name'>;
+
 /** The names that Docker accepts. */
 const NAME = /^[a-zA-Z0-9][a-zA-Z0-9_.-]{0,62}$/;
 
@@ -114,30 +117,38 @@ function nodeCommands(name: string, { Labels, Availability }: api.NodeSpec): str
   return flags.length === 0 ? [] : [`docker node update ${flags.join(' ')} ${quoted(name)}`];
 }
 
-function networkCommand({ Name, Attachable, Internal, Options, IPAM }: api.Network): string {
+export function networkCommand({ Name, Attachable, Internal, Options, IPAM }: NewNetwork): string {
   return [
     'docker network create -d overlay',
     ...flag('attachable', Attachable),
     ...flag('internal', Internal),
     ...flag('opt', Options?.encrypted !== undefined && 'encrypted'),
-    ...flag('subnet', IPAM.Config?.map(({ Subnet }) => Subnet ?? '').filter(isPrefixedAddress)),
+    ...flag('subnet', IPAM?.Config?.map(({ Subnet }) => Subnet ?? '').filter(isPrefixedAddress)),
     quoted(Name),
   ].join(' ');
 }
 
-function storeCommand(kind: 'config' | 'secret', name: string, inside: string): string {
+export function storeCommand(kind: 'config' | 'secret', name: string, inside: string): string {
   return `printf %s ${quoted(inside)} | docker ${kind} create ${quoted(name)} -`;
 }
 
 /** Returns the `docker service create` command for a service's spec. */
-function serviceCommand(spec: api.ServiceSpec, networks: readonly api.Network[]): string {
+export function serviceCommand(spec: api.ServiceSpec, networks: readonly NamedNetwork[]): string {
+  const args = (spec.TaskTemplate.ContainerSpec?.Args ?? []).map(quoted);
+  return ['docker service create -d', ...serviceFlags(spec, networks), imageOf(spec), ...args].join(' ');
+}
+
+export const imageOf = ({ TaskTemplate }: api.ServiceSpec): string =>
+  quoted(TaskTemplate.ContainerSpec?.Image?.replace(/@sha256:[0-9a-f]{64}$/, '') || 'nginx');
+
+/** Each item is one flag of `docker service create` with its value. */
+export function serviceFlags(spec: api.ServiceSpec, networks: readonly NamedNetwork[]): string[] {
   const { ContainerSpec: container, Networks, Placement, Resources, RestartPolicy: restart } = spec.TaskTemplate;
   const attachments = Networks?.map((attached) => attachmentText(attached, networks));
   const spreads = Placement?.Preferences?.map(
     ({ Spread }) => Spread?.SpreadDescriptor && `spread=${Spread.SpreadDescriptor}`,
   );
   return [
-    'docker service create -d',
     ...flag('name', spec.Name),
     ...modeFlags(spec.Mode),
     ...fieldFlags('endpoint', spec.EndpointSpec),
@@ -152,9 +163,7 @@ function serviceCommand(spec: api.ServiceSpec, networks: readonly api.Network[])
     ...fieldFlags('restart', restart),
     ...fieldFlags('update', spec.UpdateConfig),
     ...fieldFlags('rollback', spec.RollbackConfig),
-    quoted(container?.Image?.replace(/@sha256:[0-9a-f]{64}$/, '') || 'nginx'),
-    ...(container?.Args ?? []).map(quoted),
-  ].join(' ');
+  ];
 }
 
 function modeFlags({ Global, GlobalJob, ReplicatedJob: job, Replicated }: api.ServiceMode): string[] {
@@ -177,7 +186,7 @@ function portText({ TargetPort = 80, PublishedPort, Protocol, PublishMode }: api
   );
 }
 
-function attachmentText({ Target, Aliases }: api.NetworkAttachmentConfig, networks: readonly api.Network[]): Value {
+function attachmentText({ Target, Aliases }: api.NetworkAttachmentConfig, networks: readonly NamedNetwork[]): Value {
   const name = networks.find(({ Id, Name }) => Id === Target || Name === Target)?.Name;
   const aliases = fields(...(Aliases ?? []).map((alias) => alias && `alias=${alias}`));
   return name && aliases ? `name=${name},${aliases}` : name;

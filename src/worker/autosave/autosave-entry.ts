@@ -12,12 +12,13 @@ import type { Start } from '../../protocol/start.ts';
 import type { UserAction } from '../../protocol/undo.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
 import type { ActionLog } from '../../sandbox/history/action-log.ts';
-import { actionSchema, positionSchema } from '../../sandbox/replay/saved-actions.ts';
+import { positionSchema } from '../../sandbox/replay/saved-actions.ts';
 import { readSavedFiles } from '../../sandbox/saved/read-saved-files.ts';
 import { withBookmarks } from '../../sandbox/saved/saved-bookmarks.ts';
 import { listSavedFiles, type SavedFiles } from '../../sandbox/saved/saved-files.ts';
 import { InvalidSessionError, type SavedSession } from '../../sandbox/saved/saved-session.ts';
 import { readSessionFile } from '../../sandbox/saved/session-file.ts';
+import { actionSchema } from '../../sandbox/saved/session-schema.ts';
 import type { Position, RecordedInput } from '../../sandbox/simulation/recording.ts';
 import type { SavedShell } from '../../shell/saved-shell.ts';
 

@@ -27,6 +27,7 @@ import type { TerminalRoutes } from '../terminals/terminal-routes.ts';
 import type { TerminalSessions } from '../terminals/terminal-sessions.ts';
 import { ActionTracker } from './action-tracker.ts';
 import { LiveInvariants } from './live-invariants.ts';
+import { type EndLine, NoteTaker } from './note-taker.ts';
 import type { Pacer } from './pacer.ts';
 
 type TerminalMessage = Extract<PageMessage, { type: `terminal-${string}` }>;
@@ -65,6 +66,7 @@ export class LoadedWorld {
   /** The other side of a comparison: running, or as it was autosaved until the page resumes it. */
   otherSide: LoadedWorld | SavedSide | null;
   readonly actions: ActionTracker;
+  readonly notes: NoteTaker;
   /** The scenario from which the cluster was formed. A script's `deploy` adds its stack's files. */
   start: Start;
   /** The history. Acting in the past starts a branch of it, and a branch's newest time is its "live end". */
@@ -106,6 +108,7 @@ export class LoadedWorld {
     this.otherSide = restored?.otherSide ?? null;
     this.work = new UserWork(this, restored?.times ?? NO_WORK);
     this.actions = new ActionTracker(this.travel);
+    this.notes = new NoteTaker(this.travel);
     this.driver = new WorldDriver(this.travel.branch.world, {
       turn: () => platform.turn(),
       loadPrograms: () => platform.loadPrograms?.() ?? null,
@@ -141,6 +144,7 @@ export class LoadedWorld {
   beforeInput(): void {
     if (!this.isGone) this.#session.beforeInput();
     this.actions.beforeInput();
+    this.notes.beforeInput();
   }
 
   sandbox(runner: CommandRunner): Sandbox {
@@ -160,10 +164,9 @@ export class LoadedWorld {
     this.restoredShells = { ...this.restoredShells, files };
   }
 
-  /** Reports a command to the pages. Only a graded challenge also records it, because its goals can depend on it. */
-  noteCommand(host: string, command: string, runningSince?: Micros): void {
-    const isGradedChallenge = this.travel.branch.recording.inputs.some(({ kind }) => kind === 'reseed');
-    if (isGradedChallenge) this.driver.apply({ kind: 'typed', host, command });
+  /** Reports a command to the pages, and notes it. In a graded challenge it is an input, on which goals can depend. */
+  noteCommand(host: string, command: string, runningSince?: Micros): EndLine {
+    if (this.travel.branch.recording.isGraded) this.driver.apply({ kind: 'typed', host, command });
     this.#session.post({
       type: 'ran',
       host,
@@ -171,6 +174,7 @@ export class LoadedWorld {
       serial: this.actions.serial,
       ...(runningSince !== undefined && { runningSince }),
     });
+    return this.notes.beginLine(host, command);
   }
 
   get undoState(): UndoState {
@@ -210,10 +214,12 @@ export class LoadedWorld {
         routes.of(host).beginLine();
         this.actions.announce({ kind: 'command', host, command });
         this.lastLine = { host, at: this.travel.shown.now };
-        this.noteCommand(host, command, this.lastLine.at);
+        const end = this.noteCommand(host, command, this.lastLine.at);
         session.pacer.noteCommand();
         session.onCommand(host, command);
+        return end;
       },
+      onSaved: (host, file) => this.notes.add({ is: 'saved', host, file }),
       edit: (host, text, signal) => this.editors.open(host, text, signal),
       onDestructive: (host, isDestructive) => session.post({ type: 'terminal-line', host, isDestructive }),
       onPreview: (typed) => session.onPreview(this, typed),
@@ -222,7 +228,10 @@ export class LoadedWorld {
     const routes = new TerminalRoutes({ travel: this.travel, pacer, platform, wake, crash }, runner, terminals);
     this.routes = routes;
     runner.onFault = () => terminals.powerMayHaveChanged();
-    runner.onRemoteCommand = (host, command) => this.actions.announce({ kind: 'command', host, command });
+    runner.onRemoteCommand = (host, command) => {
+      this.actions.announce({ kind: 'command', host, command });
+      return this.notes.beginLine(host, command);
+    };
     this.#runner = runner;
     this.terminals = terminals;
     this.buttons = new Buttons(runner, terminals, (host, command) => this.noteCommand(host, command));

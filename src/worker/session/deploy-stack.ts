@@ -46,7 +46,8 @@ export async function deployStack(
   let { loaded } = context.current();
   let runner = await loaded.commands();
   const before = loaded.travel.shown.snapshot();
-  const isUntouched = loaded.travel.branch.recording.inputs.length === 0 && !runner.hasRun && !loaded.start.imported;
+  const hasInputs = loaded.travel.branch.recording.inputs.some(({ kind }) => kind !== 'note');
+  const isUntouched = !hasInputs && !runner.hasRun && !loaded.start.imported;
   let host = managerOf(before);
   const disk = runner.host(host)!.files;
   const project = request.local ? localProject(request) : projectOnHost(request.paths, disk, host);

@@ -18,8 +18,11 @@ export async function followRequest(session: SessionContext, request: RequestRef
   const { travel, routes } = playback.loaded;
   const run = request.copyOf === undefined ? travel.run : routes?.copiedRun(request.copyOf);
   const replayed = run && replayRequest(request, run);
-  if (replayed) playback.follow(replayed, ms);
-  return Boolean(replayed);
+  if (!replayed) return false;
+  // A link opens in the middle of a request, and a lesson's page shows its end. Neither is the user's action.
+  if (ms === undefined) playback.loaded.notes.add({ is: 'followed', sentAt: request.sentAt });
+  playback.follow(replayed, ms);
+  return true;
 }
 
 /** Follows the request that a link names. If that is invalid, the link just shows its cluster. */

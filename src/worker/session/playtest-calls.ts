@@ -23,7 +23,8 @@ export const trySheet: Handler<'try-sheet'> = async (context, { run, document })
   return answer ?? { isComplete: false };
 };
 
-async function unlessCancelled<Result>(
+/** Resolves to null if `cancel-playtest` has named this run. */
+export async function unlessCancelled<Result>(
   run: string,
   work: (isCancelled: () => boolean) => Promise<Result>,
 ): Promise<Result | null> {

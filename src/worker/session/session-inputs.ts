@@ -49,6 +49,7 @@ export class SessionInputs {
   /** Begins an action that Undo can take back, unless this input `continues` the previous one. */
   #announce(action: UserAction, continues = false): void {
     if (!continues) this.#loaded.actions.announce(action);
+    if (action.kind !== 'command' && action.kind !== 'add-node') this.#loaded.notes.noteClick();
   }
 
   async run({ host, command, columns = DEFAULT_COLUMNS, timeout = RUN_SECONDS }: PageCall<'run'>): Promise<RunResult> {
@@ -57,10 +58,11 @@ export class SessionInputs {
     const runner = await loaded.unlessReplaced(loaded.commands());
     loaded.beforeInput();
     loaded.actions.announce({ kind: 'command', host, command });
-    loaded.noteCommand(host, command);
+    const end = loaded.noteCommand(host, command);
     if (!this.#context.pacer.playing) {
       const mirrored = this.mirrorCommand(host, command, timeout);
       const result = await this.#context.exclusive(() => runner.run(host, command, columns, timeout));
+      end(result.exit);
       await mirrored;
       return { ...result, screen: result.screen.join('\n') };
     }
@@ -68,6 +70,7 @@ export class SessionInputs {
     const running = runner.start(host, command, columns, timeout)!;
     this.#context.wake();
     const result = await this.#withoutSlowMotion(running.ended);
+    end(result.exit);
     return { ...result, screen: result.screen.join('\n') };
   }
 

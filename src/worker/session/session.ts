@@ -63,6 +63,7 @@ type Handlers = {
 const loadSheetCalls = () => requiredCode(() => import('./sheet-calls.ts'));
 const loadRoutes = () => requiredCode(() => import('../../stacks/clients/proxied-routes.ts'));
 const loadPlaytests = () => requiredCode(() => import('./playtest-calls.ts'));
+const loadKeeping = () => requiredCode(() => import('./keep-calls.ts'));
 const loadChallenges = () => requiredCode(() => import('./challenge-calls.ts'));
 
 /** These control time, which the sides of a comparison share. */
@@ -333,7 +334,11 @@ export class Session {
       if (!snapshot) throw new CallError(t`there is no start named "${String(call.start)}"`);
       return { now: snapshot.now };
     },
-    run: async (call) => ({ result: await this.#inputs.run(call) }),
+    run: async (call) => {
+      const result = await this.#inputs.run(call);
+      if (call.carriesOver) this.#loaded.terminals?.continueScript(call.host);
+      return { result };
+    },
     button: (call) => this.#inputs.pressButton(call),
     request: async ({ host, request }) => ({ response: await this.#inputs.request(host, request) }),
     fault: (call) => ({ result: this.#inputs.fault(call) }),
@@ -364,6 +369,7 @@ export class Session {
     undo: ({ floor = 0 }) => this.#exclusive(async () => ({ action: await undo(this.#context, floor) })),
     redo: () => this.#exclusive(async () => ({ action: await redo(this.#context) })),
     branch: ({ id }) => this.#exclusive(async () => this.#switchTo(id)),
+    note: ({ note }) => this.#loaded.notes.notePage(note),
     compare: (call) => this.#compare(call.with),
     'compare-end': () => this.#endCompare(),
     'compare-both': ({ on }) => {
@@ -431,6 +437,8 @@ export class Session {
     'save-file': async (call) => (await loadSheetCalls()).saveFile(this.#context, call),
     'supply-files': async (call) => (await loadSheetCalls()).supplyFiles(this.#context, call),
     'trace-command': async (call) => (await loadSheetCalls()).traceCommand(this.#context, call),
+    'read-lecture': async (call) => (await loadKeeping()).read(this.#context, call),
+    'replay-lecture': async (call) => (await loadKeeping()).replay(this.#context, call),
     'cancel-playtest': async (call) => (await loadPlaytests()).cancel(call),
     'read-import': async (call) => {
       const { tryImport } = await requiredCode(() => import('../../stacks/import/read-import.ts'));

@@ -60,6 +60,7 @@ export async function undo(leader: SessionContext, floor: number): Promise<UserA
     const cut = { logged, from, inputs: recording.inputs.slice(from.inputs), end };
     playback.continueOnRewritten(() => {
       travel.cutAt(from).actions = afterUndo(actions, cut);
+      playback.loaded.notes.noteUndo(cut);
     });
   });
   return last.action;

@@ -29,7 +29,7 @@ interface MaskedSession {
 export async function maskSession(
   loaded: LoadedWorld,
   whole: SavedSession,
-  { privateValues = false, published }: PageCall<'share'>,
+  { privateValues = false, published }: Pick<PageCall<'share'>, 'privateValues' | 'published'>,
   platform: SandboxPlatform,
 ): Promise<MaskedSession> {
   const work = new MaskedWork(whole, placeholdersOf(loaded), published);

@@ -12,11 +12,14 @@ export interface Material {
 
 export function materialOf(work: SavedWork): Material {
   const { files = {}, imported, requests = [] } = work.start;
-  const copies = listSavedFiles(work.files ?? {}).map(({ path, text }) => [keyOf(path), text] as const);
+  const inputs = [work, ...(work.branches ?? [])].flatMap((run) => run.inputs);
+  const saved = inputs.flatMap(
+    (input) => (input.kind === 'note' && input.note.is === 'saved' && input.note.file) || [],
+  );
+  const copies = [...listSavedFiles(work.files ?? {}), ...saved].map(({ path, text }) => [keyOf(path), text] as const);
   const versions = new Map<string, Set<string>>();
   for (const [path, text] of [...Object.entries(files), ...copies])
     versions.set(path, (versions.get(path) ?? new Set<string>()).add(text));
-  const inputs = [work, ...(work.branches ?? [])].flatMap((run) => run.inputs);
   return {
     files: [...versions].flatMap(([path, texts]) => [...texts].map((text) => [path, text] as const)),
     stackFiles: imported?.stackFiles ?? [],

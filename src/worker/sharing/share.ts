@@ -9,6 +9,7 @@ import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { withBookmarks } from '../../sandbox/saved/saved-bookmarks.ts';
 import { saveSession } from '../../sandbox/saved/saved-branches.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
+import { withoutNotes, withoutUnknownCommands } from '../../sandbox/saved/without-notes.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 
@@ -29,7 +30,7 @@ export async function share(
   const { recording } = travel.branch;
   if (!recording.complete) throw new CallError(t`this cluster's history is too long to share`);
   const saved = saveSession(start, travel);
-  const { at, hash, inputs } = saved;
+  const { at, hash } = saved;
   const whole: SavedSession = {
     ...withBookmarks(saved, marks, travel.branch.id),
     lens,
@@ -40,11 +41,12 @@ export async function share(
   const { session: own, ...lists } = await maskSession(loaded, whole, call, platform);
   // The other side of a comparison has been masked by its own session.
   const session = { ...own, ...(compared && { compared }) };
+  const linked = withoutNotes(session);
   return {
-    link: await encodeLink(session),
-    file: JSON.stringify(session),
+    link: await encodeLink(linked),
+    file: JSON.stringify(withoutUnknownCommands(session)),
     at,
-    inputs: inputs.length,
+    inputs: linked.inputs.length,
     hash,
     ...lists,
   };

@@ -15,6 +15,9 @@ import type { TerminalSessions } from './terminal-sessions.ts';
 
 type Request<Kind extends ButtonRequest['kind']> = Extract<ButtonRequest, { kind: Kind }>;
 
+/** Returns the listener for the command's exit status. */
+type OnCommand = (host: string, command: string) => (exit: number) => void;
+
 /** A new node's daemon is polled at this interval, at most this many times. */
 const POLL_MS = 100;
 const MAX_POLLS = 600;
@@ -24,12 +27,12 @@ const SLOW_COMMAND_MS = 900;
 export class Buttons {
   readonly #runner: CommandRunner;
   readonly #terminals: TerminalSessions;
-  readonly #onCommand: (host: string, command: string) => void;
+  readonly #onCommand: OnCommand;
   /** The last job of each queue. */
   readonly #queues = new Map<string, Promise<unknown>>();
 
   /** `onCommand` is called for every command line before it runs. */
-  constructor(runner: CommandRunner, terminals: TerminalSessions, onCommand: (host: string, command: string) => void) {
+  constructor(runner: CommandRunner, terminals: TerminalSessions, onCommand: OnCommand) {
     this.#runner = runner;
     this.#terminals = terminals;
     this.#onCommand = onCommand;
@@ -60,11 +63,12 @@ export class Buttons {
     // Without quotes, the rest of a pipeline would run on the terminal's own host.
     const remote = /[|;&<>]/.test(command) ? quoteForReading(command) : command;
     this.#echo(terminal, host === terminal ? command : `docker-machine ssh ${host} ${remote}`);
-    this.#onCommand(host, command);
+    const end = this.#onCommand(host, command);
     const capture = new Capture();
     const io = { stdin: new TextInput(''), stdout: capture, stderr: capture, signal: new CancelSource().signal };
     this.#runner.driver.touch();
     const exit = await this.#announceWait(terminal, host, shell.execute(command, io));
+    end(exit);
     const output = capture.text.trimEnd();
     if (output !== '') this.#terminals.open(terminal)?.report(output);
     return { exit, output };
@@ -86,8 +90,9 @@ export class Buttons {
       // Simplified: the node boots at once; the typed command spends 15 s on provisioning.
       const command = `docker-machine create ${name}`;
       this.#echo(terminal, command);
-      this.#onCommand(terminal, command);
+      const end = this.#onCommand(terminal, command);
       const error = this.#runner.createMachine({ name });
+      end(error === null ? 0 : 1);
       if (error !== null) return this.#fail(terminal, error);
     }
     const booted = this.#waitForDaemon(name);

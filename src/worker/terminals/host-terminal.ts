@@ -30,8 +30,10 @@ export interface TerminalContext {
   routeOf?(host: string): ShellInterceptor;
   /** There is output for `take`. */
   onOutput(): void;
-  /** A command line is run. */
-  onCommand?(host: string, command: string): void;
+  /** A command line is run. Returns the listener for its end. */
+  onCommand?(host: string, command: string): TerminalSession['onEnd'] | undefined;
+  /** An editor or a drop has written a file. */
+  onSaved?(host: string, file: { path: string; text: string }): void;
   /** The line at a host's prompt became destructive, or stopped being so. */
   onDestructive?(host: string, isDestructive: boolean): void;
   /** The user has asked for a preview of a command line. */
@@ -213,7 +215,10 @@ export class HostTerminal {
       ...text,
       answer: (question) => {
         const answer = text.answer(question);
-        if (answer.ask === 'save' && answer.failure === null) this.#isEditUnsaved = false;
+        if (question.ask !== 'save' || answer.ask !== 'save' || answer.failure !== null) return answer;
+        this.#isEditUnsaved = false;
+        const { host, path } = text.locate(question.name ?? text.name);
+        this.#context.onSaved?.(host, { path, text: question.text });
         return answer;
       },
     };
@@ -241,6 +246,14 @@ export class HostTerminal {
   /** Null without power, which has ended the shell. */
   get state(): SavedShell | null {
     return this.#session && saveShell(this.#session.shell);
+  }
+
+  adopt(saved: SavedShell): void {
+    if (!this.#session) return;
+    const { shell } = this.#session;
+    const directory = shell.cwd;
+    restoreShell(shell, saved);
+    if (shell.cwd !== directory) this.#session.redrawPrompt();
   }
 
   get history(): readonly string[] {
@@ -286,6 +299,7 @@ export class HostTerminal {
     if (why !== null) return refuse(t`${path} was not written: ${why}`);
     const exists = files.read(path) !== null;
     files.write(path, text);
+    this.#context.onSaved?.(host, { path, text });
     const size = utf8Bytes(text).length;
     this.note(exists ? t`Replaced ${path} (${size} bytes).` : t`Wrote ${path} (${size} bytes).`);
     return null;
@@ -306,6 +320,7 @@ export class HostTerminal {
       const path = resolvePath(shell.cwd, withHome(name));
       if (files.read(path) !== null || whyNotCreatable(files, path) !== null) continue;
       files.write(path, text);
+      this.#context.onSaved?.(this.host, { path, text });
       written.push(name);
     }
     const names = written.slice(0, MAX_NAMED_FILES).join(', ') + (written.length > MAX_NAMED_FILES ? ', …' : '');
@@ -341,7 +356,8 @@ export class HostTerminal {
         this.#typedOutput = this.#typedOutput.slice(-MAX_TYPED_OUTPUT);
       this.#write(bytes);
     };
-    this.#session = new TerminalSession(shell, completers, write, this.#size.columns, this.#size.rows);
+    const session = new TerminalSession(shell, completers, write, this.#size.columns, this.#size.rows);
+    this.#session = session;
     this.#session.onCommand = (source) => {
       this.#lastLine = source;
       // The queue is dropped up to this command. A line that the user typed is not in it, and drops nothing.
@@ -350,7 +366,7 @@ export class HostTerminal {
       if (this.#runningTypedCommand !== undefined) this.#typedOutput = '';
       this.#isEditUnsaved = false;
       this.facts.clear();
-      this.#context.onCommand?.(this.host, source);
+      session.onEnd = this.#context.onCommand?.(this.host, source) ?? (() => {});
     };
     this.#session.onDiscard = (commands) => {
       this.#queuedCommands = [];

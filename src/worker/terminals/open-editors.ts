@@ -31,7 +31,7 @@ export class OpenEditors {
    * Opens a document. Resolves to the program's exit status when the editor is closed or the program is interrupted.
    */
   open(host: string, text: EditedText, signal: CancelSignal): Promise<number> {
-    const { answer: _, ...facts } = text;
+    const { answer: _answer, locate: _locate, ...facts } = text;
     const document: EditorDocument = { id: ++this.#last, host, ...facts };
     return new Promise((resolve) => {
       const interrupted = (): void => this.close(document.id, INTERRUPTED);

@@ -1,6 +1,8 @@
 // @module-tag slow
+
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
+import { withoutNotes } from '../../sandbox/saved/without-notes.ts';
 import { testEvery } from '../../testing/fixtures/sample.ts';
 import { cluster, Viewer } from '../../testing/fixtures/worker/viewer.ts';
 
@@ -38,7 +40,8 @@ async function answer(viewer: Viewer, line: string, host = 'node2'): Promise<str
 }
 
 async function history(viewer: Viewer): Promise<unknown> {
-  const { inputs, hash } = JSON.parse((await viewer.call({ call: 'share' })).file);
+  // A typed line leaves a note, which has no effect.
+  const { inputs, hash } = withoutNotes(JSON.parse((await viewer.call({ call: 'share' })).file));
   return { inputs, hash, now: viewer.snapshot.now, newest: viewer.time.newest, branches: viewer.branches };
 }
 

@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
-import type { SavedShell } from '../../shell/saved-shell.ts';
+import { type SavedShell, saveShell } from '../../shell/saved-shell.ts';
 import { noteLine } from '../../shell/terminal-session.ts';
 import type { SavedShells } from '../autosave/autosave-entry.ts';
 import { HostTerminal, type TerminalContext, type TerminalSize } from './host-terminal.ts';
@@ -55,11 +55,11 @@ export class TerminalSessions {
     }
     if (!this.#runner.host(host)) return null;
     const write = (bytes: string) => this.#write(host, bytes);
-    const onCommand = (_: string, command: string): void => {
+    const onCommand: TerminalContext['onCommand'] = (_, command) => {
       this.linesRun++;
       this.#lastHost = host;
       this.#share(host, command);
-      this.#context.onCommand?.(host, command);
+      return this.#context.onCommand?.(host, command);
     };
     const context = { ...this.#context, onCommand };
     const terminal = new HostTerminal(
@@ -133,6 +133,15 @@ export class TerminalSessions {
       this.#write(host, lines.endsWith(note) ? lines : lines + note);
       this.#isRestored = true;
     }
+  }
+
+  /** Gives a host's terminal the directory and the variables of the shell for scripts. */
+  continueScript(host: string): void {
+    const shell = this.#runner.scriptShell(host);
+    if (!shell) return;
+    const terminal = this.#terminals.get(host);
+    if (terminal) terminal.adopt(saveShell(shell));
+    else this.#unopened.set(host, saveShell(shell));
   }
 
   /** Prints a note for a new session. A restored one has had it. */

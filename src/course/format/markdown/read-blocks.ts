@@ -48,18 +48,22 @@ function checkFence({ raw, text }: Tokens.Code, line: number): void {
 /** The first word after the opening fence, or an empty string. */
 export const fenceName = (token: MarkedToken): string => (token.type === 'code' && token.lang?.split(/\s/)[0]) || '';
 
-/** Reads a block of actions, one per line. A line that ends with a backslash continues. */
+/** Reads a block of actions, one per line. A line that ends with a backslash continues, and so does `>`. */
 export function readMoves(block: Located<Tokens.Code>, hosts: KnownHosts): string[] {
   return locateMoves(block, hosts).map(({ token }) => token);
 }
 
+/** An action's line with its continuations, and the further lines of a command, which begin as the shell's do. */
+const ACTION = /((?:\\\n|[^\n])*)((?:\n>[^\n]*)*)(?:\n|$)/g;
+
 export function locateMoves({ token, line }: Located<Tokens.Code>, hosts: KnownHosts): Located<string>[] {
   let next = line + 1;
-  return token.text.split(/(?<!\\)\n/).flatMap((written) => {
+  return [...token.text.matchAll(ACTION)].flatMap(([written, first = '', further = '']) => {
     const at = next;
-    next += lineCount(written) + 1;
-    const text = written.replace(/\s*\\\n\s*/g, ' ').trim();
-    if (text === '' || text.startsWith('#')) return [];
+    next += lineCount(written);
+    const beginning = first.replace(/\s*\\\n\s*/g, ' ').trim();
+    const text = beginning + further.replace(/\n> ?/g, '\n');
+    if (text === '' || (text.startsWith('#') && !further)) return [];
     const shown = text.slice(0, 80);
     if (!isMove(text))
       throw new LessonMistake(

@@ -114,11 +114,12 @@ function lineOfSetting(frontMatter: string, key: string): number {
   return Math.max(1, frontMatter.split('\n').findIndex((line) => line.startsWith(`${key}:`)) + 1);
 }
 
-function scenarioOf({ title, start, cluster, moment }: v.InferOutput<typeof frontMatterSchema>): Start {
+function scenarioOf({ title, start, cluster, moment, decisions }: v.InferOutput<typeof frontMatterSchema>): Start {
   if ([start, cluster, moment].filter((given) => given !== undefined).length > 1)
     throw new LessonMistake(1, t`Give only one of “start”, “cluster” and “moment”.`);
-  if (cluster) return lessonScenario(title, cluster);
-  return start === undefined ? scenarios[0]! : scenarioNamed(start)!;
+  if (decisions && moment !== undefined) throw new LessonMistake(1, t`“decisions” cannot be used with “moment”.`);
+  const named = start === undefined ? scenarios[0]! : scenarioNamed(start)!;
+  return { ...(cluster ? lessonScenario(title, cluster) : named), ...(decisions && { decisions }) };
 }
 
 /** Reads what precedes the first step: the setup, and files for the home directories. */

@@ -9,6 +9,7 @@ import { lessonIdSchema } from '../lesson-id.ts';
 import { checkSchema, formatVersion, list, MAX_LESSON, MAX_STEPS, name, paragraph, text } from '../lesson-schema.ts';
 import { isMove, parseMove } from '../move.ts';
 import { DRAWINGS, PAGE_PARTS, type RequestedDrawings } from '../page-parts.ts';
+import { decisionsSchema } from './decisions.ts';
 
 const MAX_LIST = 40;
 const MAX_REPLICAS = 1000;
@@ -114,6 +115,7 @@ export const frontMatterSchema = v.strictObject({
   ),
   cluster: v.optional(cluster),
   moment: v.optional(text(MAX_LESSON)),
+  decisions: v.optional(decisionsSchema),
   images: v.optional(list(name, MAX_LIST)),
   pass: v.optional(between(1, 100)),
   ask: v.optional(between(1, MAX_STEPS)),
@@ -192,11 +194,14 @@ const experimentLines = v.optional(
   [],
 );
 
-/** The table of managers has actions of its own. */
+/** The table of managers has actions of its own. `latest` is the last action in the student's own cluster. */
 const experiment = v.pipe(
   v.strictObject({
     setup: experimentLines,
-    action: experimentLines,
+    action: v.optional(
+      v.lazy((given) => (given === 'latest' ? v.literal('latest') : experimentLines)),
+      [],
+    ),
     setting: v.optional(name),
     value: v.optional(textOrNumber),
     commands: v.optional(paragraph),
@@ -208,7 +213,9 @@ const experiment = v.pipe(
   ),
   v.transform(({ setup, action, only, setting = NOTHING, value, commands }): Inquiry => {
     const change = commands ? { setting: COMMANDS, commands } : { setting, value };
-    return action.length > 0 ? { subject: { is: 'scenario', setup, action, only }, ...change } : change;
+    return action !== 'latest' && action.length > 0
+      ? { subject: { is: 'scenario', setup, action, only }, ...change }
+      : change;
   }),
 );
 

@@ -1,8 +1,8 @@
 /** Writes a lesson from the editor's form, or from a file of format 1, as Markdown. */
-import { Document, isMap, visit } from 'yaml';
+import { Document, isMap, isScalar, isSeq, visit } from 'yaml';
 import { writeFault } from '../../../protocol/fault-syntax.ts';
 import type { Text } from '../blocks.ts';
-import { blocksOf, correctAnswers, type Lesson, type LessonView, type Prediction, type Step } from '../lesson.ts';
+import { blocksOf, correctAnswers, type Lesson, type Prediction, type Step } from '../lesson.ts';
 import type { Move } from '../move.ts';
 import { VIEWS } from './schemas.ts';
 
@@ -36,11 +36,20 @@ export function writeMove(move: Move): string {
   }
 }
 
+/** Writes the content of a block of actions. The further lines of a command begin with `>`. */
+export function actionLines(actions: readonly string[]): string {
+  const write = (action: string): string =>
+    action
+      .replace(/^(?:[^\n]*\\\n)+/, (continued) => continued.replace(/\s*\\\n\s*/g, ' '))
+      .replace(/\n([^\n]*)/g, (_, line: string) => (line === '' ? '\n>' : `\n> ${line}`));
+  return actions.map(write).join('\n');
+}
+
 function stepParts(step: Step): string[] {
   const { title, kind, lens, goals, hints, predict, solution } = step;
   const contents = blocksOf(step).flatMap((block) => {
     if (block.kind === 'paragraph') return [paragraph(block.text)];
-    if (block.kind === 'buttons') return [fenced('do', block.moves.map(writeMove).join('\n'))];
+    if (block.kind === 'buttons') return [fenced('do', actionLines(block.moves.map(writeMove)))];
     return block.kind === 'question' && predict ? [fenced('predict', yaml(question(predict)))] : [];
   });
   return [
@@ -49,7 +58,7 @@ function stepParts(step: Step): string[] {
     ...joinButtons(contents),
     ...(goals?.length ? [fenced('goals', yaml(goals))] : []),
     ...(hints?.length ? [fenced('hints', yaml(hints))] : []),
-    ...(solution ? [fenced('solution', solution.join('\n'))] : []),
+    ...(solution ? [fenced('solution', actionLines(solution))] : []),
   ];
 }
 
@@ -88,17 +97,19 @@ export function paragraph(text: Text): string {
     .replace(/^(\d+)([.)])/, '$1\\$2');
 }
 
-/** Serialises a value as YAML, with each check on one line. */
-function yaml(value: object): string {
+/** Serialises a value as YAML, with each check and each list of words on one line. */
+export function yaml(value: object): string {
   const document = new Document(value, { aliasDuplicateObjects: false });
   visit(document, {
     Pair(_, { key, value }) {
       if (isMap(value) && ['check', 'when'].includes(String(key))) value.flow = true;
+      if (isSeq(value) && value.items.every(isScalar)) value.flow = true;
     },
   });
   return document.toString({ lineWidth: 0, blockQuote: false }).trimEnd();
 }
 
-const fenced = (name: string, text: string): string => `\`\`\`${name}\n${text}\n\`\`\``;
-const oneLine = (text: string): string => text.replace(/[\r\n]+/g, ' ').trim();
-const tabNameOf = (view?: LessonView): string | undefined => Object.entries(VIEWS).find(([, id]) => id === view)?.[0];
+export const fenced = (name: string, text: string): string => `\`\`\`${name}\n${text}\n\`\`\``;
+export const oneLine = (text: string): string => text.replace(/[\r\n]+/g, ' ').trim();
+export const tabNameOf = (view?: string): string | undefined =>
+  Object.entries(VIEWS).find(([, id]) => id === view)?.[0];

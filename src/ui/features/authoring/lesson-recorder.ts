@@ -397,7 +397,7 @@ const updateProposals = throttled((now: Snapshot) => {
   const { proposed } = get();
   // After a jump back in time, changes are measured from the new time.
   if (now.eventCount < stepStartSnapshot.eventCount) stepStartSnapshot = now;
-  const goals = proposeGoals(stepStartSnapshot, now, commands);
+  const goals = proposeGoals(stepStartSnapshot, now);
   if (JSON.stringify(goals) !== JSON.stringify(proposed)) set({ proposed: goals });
 }, PROPOSAL_INTERVAL_MS);
 

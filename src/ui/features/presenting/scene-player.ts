@@ -69,7 +69,9 @@ export async function reachStep(scene: Scene, steps: number, playback: Playback)
   lastReached = null;
   pendingSceneCommands.length = 0;
   hasExplainedDockerMachine = false;
-  if (scene.moment === undefined) await call({ call: 'load', start: scene.start, paused: true });
+  // A scene starts its clients in its setup, whereas a lesson that is presented has those of its scenario.
+  const clients = scene.awaitsCommands ?? false;
+  if (scene.moment === undefined) await call({ call: 'load', start: scene.start, paused: true, clients });
   else if (!(await openSession({ link: scene.moment }))) throw new Error(t`The saved cluster could not be opened.`);
   send({ type: 'time', playing: false });
   for (const text of scene.setup ?? []) {

@@ -40,10 +40,11 @@ export async function runSetup(setup: readonly string[], signal: AbortSignal): P
   }
 }
 
-/** Carries out one action without the terminal, and returns what it printed. */
-export async function performSilently(move: Move): Promise<string> {
+/** Carries out one action without the terminal, and returns what it printed. See `run` for `carriesOver`. */
+export async function performSilently(move: Move, carriesOver = false): Promise<string> {
   if (move.kind === 'command') {
-    const { result } = await call({ call: 'run', host: move.host, command: await withJoinTokens(move.command) });
+    const command = await withJoinTokens(move.command);
+    const { result } = await call({ call: 'run', host: move.host, command, carriesOver });
     return `${result.screen}\n`;
   }
   if (move.kind === 'fault') await causeFault(resolveFault(move.fault, await latestSnapshot()));

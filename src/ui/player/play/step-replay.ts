@@ -31,7 +31,7 @@ export async function replayStep(step: Step, signal: AbortSignal): Promise<Snaps
   };
   for (const unresolved of [...(step.run ?? []).map(parseMove), ...solutionOf(step)]) {
     const move = resolveHostPlaceholders(unresolved, start);
-    const output = await performSilently(move);
+    const output = await performSilently(move, true);
     if (move.kind === 'command') {
       watch.noteCommand(move.host, move.command);
       watch.noteOutput(move.host, output);

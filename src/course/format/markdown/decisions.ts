@@ -1,0 +1,50 @@
+/**
+ * Reads and writes a lesson's `decisions`, which make it elect the leaders and place the tasks as a class's cluster did.
+ * `leaders` lists the winners in order. `tasks` has each service's hosts by slot, with `/` between a slot's successive
+ * tasks, and `-` for a slot without any. `ids` repeats the ids that commands mention, by random stream and subject.
+ */
+import * as v from 'valibot';
+import { type Decisions, MAX_DECISIONS, MAX_DRAW_POSITION, PLACEMENT, SUCCESSION } from '../../../protocol/replay.ts';
+import { list, name, text } from '../lesson-schema.ts';
+
+const ID_STREAMS = ['ids', 'container-ids', 'tokens', 'certificates'] as const;
+
+const hostList = v.pipe(
+  text(100_000),
+  v.transform((hosts) => hosts.split(/\s+/).filter(Boolean)),
+  v.check((hosts) => hosts.length <= MAX_DECISIONS),
+);
+const positions = list(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_DRAW_POSITION)), MAX_DECISIONS);
+
+export const decisionsSchema = v.pipe(
+  v.strictObject({
+    leaders: v.optional(hostList, ''),
+    tasks: v.optional(v.record(name, hostList), {}),
+    ids: v.optional(v.record(v.picklist(ID_STREAMS), v.record(name, positions)), {}),
+  }),
+  v.transform(({ leaders, tasks, ids }): Decisions => {
+    const slots = Object.entries(tasks).flatMap(([service, hosts]) =>
+      hosts.flatMap((slot, index) => (slot === '-' ? [] : [[`${service}.${index + 1}`, slot.split('/')]])),
+    );
+    return { ...ids, [SUCCESSION]: { leaders }, [PLACEMENT]: Object.fromEntries(slots) };
+  }),
+  // A saved session holds no more.
+  v.check((topics) => Object.values(topics).every((topic) => Object.values(topic).flat().length <= MAX_DECISIONS)),
+);
+
+export function writeDecisions(decisions: Decisions): v.InferInput<typeof decisionsSchema> {
+  const { [SUCCESSION]: succession, [PLACEMENT]: placement = {}, ...ids } = decisions;
+  const services = new Map<string, string[]>();
+  for (const [task, hosts] of Object.entries(placement)) {
+    const dot = task.lastIndexOf('.');
+    const slots = services.get(task.slice(0, dot)) ?? [];
+    slots[Number(task.slice(dot + 1)) - 1] = hosts.join('/');
+    services.set(task.slice(0, dot), slots);
+  }
+  const tasks = [...services].map(([service, slots]) => [service, Array.from(slots, (slot = '-') => slot).join(' ')]);
+  return {
+    leaders: succession?.leaders?.join(' ') ?? '',
+    ...(tasks.length > 0 && { tasks: Object.fromEntries(tasks) }),
+    ...(Object.keys(ids).length > 0 && { ids: ids as Record<string, Record<string, number[]>> }),
+  };
+}

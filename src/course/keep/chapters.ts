@@ -1,0 +1,179 @@
+/** Groups the class's actions into chapters, and puts in the waits that their stories need. */
+import { t } from '@lingui/core/macro';
+import type { Micros } from '../../protocol/events.ts';
+import type { FalseStart, LectureChapter, Topic } from '../../protocol/kept-lecture.ts';
+import type { AskedNote } from '../../protocol/lecture-note.ts';
+import { SECOND } from '../../sandbox/copy/trial.ts';
+import { isChange } from '../../sandbox/history/action-log.ts';
+import { INTERRUPTED } from '../../shell/os/exit-status.ts';
+import { MAX_WAIT_SECONDS } from '../format/move.ts';
+import { COMMAND_SECONDS } from '../trials/move-player.ts';
+import type { Observed } from './class-run.ts';
+import { inputsOf, type Remarks } from './lecture-actions.ts';
+import { commandTitle, requestSubject, type Subject, subjectOf } from './subject.ts';
+
+/** These prepare the next action. Any other command that changes nothing looks at the result of the last one. */
+const PREPARES =
+  /^(cd|export|unset|eval|source|\.|mkdir|cp|mv|sed -i|git|docker (build|pull|tag|push|login|context|swarm join-token))\b|^\w+=\S*$|^\w+=["$]|^(cat|echo|printf)\b[^|]*>/;
+/** Actions of these topics that follow each other are one chapter. The others are only if their stories overlap. */
+const SERIES: readonly Topic[] = ['swarm', 'network', 'secret', 'create', 'remove', 'node', 'clients'];
+
+interface Group {
+  subject: Subject | null;
+  names: Set<string>;
+  members: Observed[];
+  /** The teacher has looked at the result. */
+  isReviewed: boolean;
+  follows: boolean;
+  /** The chapters that come after it: its false starts, and its questions to What if. */
+  after: LectureChapter[];
+}
+
+export function chaptersOf(all: readonly Observed[], remarks: Remarks): LectureChapter[] {
+  const groups: Group[] = [];
+  const leading: LectureChapter[] = [];
+  const questions = latestQuestions(remarks.asked);
+  let preparing: Observed[] = [];
+  for (const [observed, falseStarts] of withoutFalseStarts(all, leading)) {
+    const follows = isFollowed(observed, remarks);
+    const subject = follows || observed.url ? requestSubject(observed) : subjectOf(observed);
+    let group = groups.at(-1);
+    if (prepares(observed, subject) || (!subject && (preparing.length > 0 || !group))) preparing.push(observed);
+    else {
+      if (!group || (subject && (follows || !continues(group, subject)))) {
+        group = { subject, names: new Set(), members: [], isReviewed: false, follows, after: [] };
+        groups.push(group);
+      }
+      group.members.push(...preparing, observed);
+      preparing = [];
+      group.isReviewed ||= !subject;
+      for (const name of subject?.names ?? []) group.names.add(name);
+    }
+    const isAsked = ({ actedAt }: AskedNote): boolean => actedAt <= Math.max(observed.nextAt - 1, observed.action.at);
+    const asked = questions.splice(0, questions.findLastIndex(isAsked) + 1);
+    (group?.after ?? leading).push(...falseStarts, ...asked.map(questionChapter));
+  }
+  if (preparing.length > 0)
+    groups.push({ subject: null, names: new Set(), members: preparing, isReviewed: true, follows: false, after: [] });
+  return [...leading, ...groups.flatMap((group) => [chapterOf(group, remarks), ...group.after])];
+}
+
+/**
+ * Pairs each action that stays with the false starts that follow it. Their time, and that of the inputs that need no
+ * move, becomes its own. False starts before the first action go to `leading`.
+ */
+function withoutFalseStarts(all: readonly Observed[], leading: LectureChapter[]): [Observed, LectureChapter[]][] {
+  const kept: [Observed, LectureChapter[]][] = [];
+  for (const observed of all) {
+    const topic = falseStartOf(observed);
+    const last = kept.at(-1);
+    if (!topic && (observed.move !== null || observed.url)) {
+      // A slider sets the clients' rate many times.
+      if (last && isSameSlider(last[0], observed)) last[0] = observed;
+      else kept.push([observed, []]);
+      continue;
+    }
+    if (topic) (last?.[1] ?? leading).push(falseStartChapter(observed, topic));
+    if (!last) continue;
+    const { activeUntil, action, events, isOvertaken, nextAt, end, nodes } = observed;
+    const later = { isOvertaken, nextAt, end, nodes, events: [...last[0].events, ...events] };
+    last[0] = { ...last[0], ...later, ...(activeUntil > action.at && { activeUntil }) };
+  }
+  return kept;
+}
+
+const isSameSlider = (one: Observed, next: Observed): boolean =>
+  [one, next].every(({ move }) => /^(clients|visitors) /.test(move ?? '')) &&
+  next.action.at - one.action.at < 2 * SECOND;
+
+const hasFailed = ({ action }: Observed): boolean =>
+  action.is === 'line' && ![undefined, 0, INTERRUPTED].includes(action.end?.exit);
+
+function falseStartOf(observed: Observed): FalseStart | null {
+  const { action, move, unwritable } = observed;
+  if (action.is === 'undone') return move === null ? null : 'undone';
+  if (unwritable) return 'unwritable';
+  // A pull that fails has been accepted as a request.
+  const changes = inputsOf(action).filter(
+    (one) => isChange(one) && !(one.kind === 'request' && one.request.path.endsWith('/images/create')),
+  );
+  return hasFailed(observed) && changes.length === 0 ? 'failed' : null;
+}
+
+function falseStartChapter(observed: Observed, topic: FalseStart): LectureChapter {
+  const moves = observed.move === null ? [] : [observed.move];
+  const name = commandTitle(observed);
+  const titles = {
+    failed: t`A command that failed`,
+    undone: t`An action that was undone`,
+    unwritable: t`No lesson can do this: ${name}`,
+  };
+  return { title: titles[topic], topic, moves, failing: topic === 'failed' ? moves : [], shown: null, end: null };
+}
+
+/** The teacher may have tried many values of a setting. The last one counts. */
+function latestQuestions(asked: readonly AskedNote[]): AskedNote[] {
+  const latest = new Map(asked.map((note) => [`${note.actedAt} ${note.setting}`, note]));
+  return [...latest.values()].sort((a, b) => a.actedAt - b.actedAt);
+}
+
+function questionChapter(asked: AskedNote): LectureChapter {
+  return { title: asked.title, topic: 'what-if', moves: [], failing: [], shown: null, asked, end: null };
+}
+
+function isFollowed({ action, move, until }: Observed, { followed }: Remarks): boolean {
+  const sends = /^request |\b(curl|wget|ab|nc)\b/.test(move ?? '');
+  return sends && followed.some((sentAt) => sentAt >= action.at && sentAt <= until + SECOND);
+}
+
+function prepares({ action }: Observed, subject: Subject | null): boolean {
+  if (action.is !== 'line') return action.is === 'saved';
+  return PREPARES.test(action.command) && (subject === null || /^docker [^;&|]*$/.test(action.command));
+}
+
+function continues({ subject, names, members, isReviewed, after }: Group, next: Subject): boolean {
+  if (subject?.topic !== next.topic || after.some(({ asked }) => asked)) return false;
+  if (next.topic === 'browse') return next.names.every((name) => names.has(name));
+  // One title must fit all its actions.
+  if (subject.title(['a'], 1) !== next.title(['a'], 1) && next.topic !== 'clients' && !members.at(-1)!.isHeld)
+    return false;
+  if (next.topic === 'swarm') return true;
+  return !isReviewed && (SERIES.includes(next.topic) || members.at(-1)!.isOvertaken || members.at(-1)!.isHeld);
+}
+
+function chapterOf({ subject, names, members, follows }: Group, { shown }: Remarks): LectureChapter {
+  const [first, last] = [members[0]!, members.at(-1)!];
+  const midway = (first.action.at + Math.max(last.until, last.activeUntil)) / 2;
+  const { at: _at, ...view } = shown.findLast(({ at }) => at <= Math.max(midway, first.action.at)) ?? { at: 0 };
+  return {
+    title: subject?.title([...names], last.nodes) ?? commandTitle(first),
+    topic: subject?.topic ?? 'other',
+    moves: members.flatMap((member) => [member.move ?? [], waitAfter(member, member === last)].flat()),
+    failing: members.flatMap((member) =>
+      hasFailed(member) || member.move?.includes(': timeout ') ? member.move! : [],
+    ),
+    shown: 'is' in view ? view : null,
+    follows,
+    url: members.findLast(({ url }) => url)?.url,
+    end: last.end,
+  };
+}
+
+/** Effects within this time of a command's end need no wait. */
+const AT_ONCE: Micros = 50_000;
+
+/**
+ * An action that came in the middle of a story comes at the same point again. Otherwise the teacher's talking is left
+ * out, and the wait has a margin, because timers run differently in each replay.
+ */
+function waitAfter(observed: Observed, endsChapter: boolean): string[] {
+  const { action, until, activeUntil, nextAt, isOvertaken, isHeld } = observed;
+  // A scene lets time pass at the end of a step that does not say otherwise.
+  if (isHeld) return endsChapter ? ['wait 0'] : [];
+  const from = Math.min(until, action.at + COMMAND_SECONDS * SECOND);
+  const wait = (seconds: number): string[] => (seconds > 0 ? [`wait ${Math.min(MAX_WAIT_SECONDS, seconds)}`] : []);
+  if (isOvertaken) return wait(Math.max(endsChapter ? 1 : 0, Math.round((nextAt - from) / SECOND)));
+  if (activeUntil - from < AT_ONCE) return [];
+  const seconds = (activeUntil - from) / SECOND;
+  return wait(seconds < 1.5 ? 2 : Math.ceil((seconds + Math.min(6, seconds / 2)) / 5) * 5);
+}

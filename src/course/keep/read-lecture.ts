@@ -1,0 +1,82 @@
+/** Turns a saved history into the chapters of a lesson. README.md has the design. */
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import { deepEqual } from '../../lib/deep-equal.ts';
+import type { Lecture, Opening } from '../../protocol/kept-lecture.ts';
+import { type Decisions, LEADER, PLACEMENT, SUCCESSION } from '../../protocol/replay.ts';
+import type { Start } from '../../protocol/start.ts';
+import { countUserInputs } from '../../sandbox/history/ambient-clients.ts';
+import { TimeTravel } from '../../sandbox/history/time-travel.ts';
+import { encodeLink } from '../../sandbox/saved/encode-link.ts';
+import { saveSession } from '../../sandbox/saved/saved-branches.ts';
+import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
+import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
+import { chaptersOf } from './chapters.ts';
+import { observeClass } from './class-run.ts';
+import { clusterStateOf } from './cluster-state.ts';
+import { actionsIn } from './lecture-actions.ts';
+
+/** A slot with more tasks than this is in a crash loop. */
+const MAX_TASKS_OF_SLOT = 12;
+
+/**
+ * The lesson gets its words from `masked`. `played` is the same history in the form that replays as the class saw it,
+ * which may take its private values.
+ */
+export async function readLecture(
+  masked: SavedSession,
+  played: SavedSession,
+  platform: SandboxPlatform,
+  yieldIfDue: () => Promise<void>,
+): Promise<Lecture> {
+  const { actions: all, remarks } = actionsIn(masked.inputs, new Set(masked.outcome?.rejected));
+  const { decisions: _decisions, ...start } = masked.start;
+  const isNamed = deepEqual({ ...scenarioNamed(start.name), title: '' }, { ...start, title: '' });
+  // A lesson starts a scenario's plain clients by itself, and a saved session has them inside.
+  const [first] = masked.inputs;
+  const clients = first?.kind === 'load-start' && countUserInputs([first]) === 0 ? first : null;
+  const actions = clients && !(isNamed && clients.order.visitors) ? all.slice(1) : all;
+
+  const world = platform.createWorld({ ...played.start, earlier: played.earlier ?? [] });
+  const { observed, unsteady } = await observeClass(played, actions, world, yieldIfDue);
+  const chapters = chaptersOf(observed, remarks);
+  const decisions = decisionsOf(
+    world,
+    chapters.flatMap(({ moves }) => moves),
+  );
+  const opening = isNamed
+    ? { start: start.name, decisions }
+    : await savedOpening({ ...start, decisions }, clients ? [clients] : [], platform);
+  const count = observed.filter(({ move, url }) => move !== null || url).length;
+  return { opening, chapters, actions: count, end: clusterStateOf(world), unsteady };
+}
+
+function decisionsOf(world: World, moves: readonly string[]): Decisions {
+  const { [LEADER]: wins = {}, [PLACEMENT]: placement = {} } = world.decisions();
+  const leaders = Object.entries(wins)
+    .flatMap(([host, times]) => times.map((at) => ({ host, at: Number(at) })))
+    .sort((a, b) => a.at - b.at)
+    .map(({ host }) => host);
+  // A global service's tasks have no slot, and no choice of host.
+  const slots = Object.entries(placement)
+    .filter(([task]) => !task.endsWith('.0'))
+    .map(([task, hosts]) => [task, hosts.slice(0, MAX_TASKS_OF_SLOT)]);
+  // Three digits are more likely a port than the beginning of an id.
+  const words = new Set(moves.flatMap((move) => move.match(/\b(?!\d{3}\b)[0-9a-z]{3,}\b/g) ?? []));
+  return {
+    ...world.decisionsBehind([...words]),
+    [SUCCESSION]: { leaders },
+    [PLACEMENT]: Object.fromEntries(slots),
+  };
+}
+
+async function savedOpening(
+  start: Start,
+  clients: SavedSession['inputs'],
+  platform: SandboxPlatform,
+): Promise<Opening> {
+  const travel = new TimeTravel(start, platform.createWorld(start));
+  const { world, recording } = travel.branch;
+  for (const { at: _at, after: _after, ...input } of clients) recording.apply(world, input);
+  return { moment: await encodeLink(saveSession(start, travel)) };
+}

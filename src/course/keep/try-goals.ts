@@ -1,0 +1,67 @@
+/** Derives a chapter's goals from its outcome, and tries them on copies of the cluster. */
+import { deepEqual } from '../../lib/deep-equal.ts';
+import type { GoalFault, TriedGoals } from '../../protocol/kept-lecture.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
+import { serviceCommand } from '../../stacks/recreate/swarm-commands.ts';
+import type { Goal } from '../format/lesson.ts';
+import { parseMove } from '../format/move.ts';
+import { proposeGoals } from '../goals/propose-goals.ts';
+import { STEP_TIMEOUT_SECONDS } from '../playtest/play-lesson.ts';
+import type { StepPlayer } from '../playtest/step-player.ts';
+import { clusterStateOf } from './cluster-state.ts';
+import { specGoals, storeOf } from './spec-goals.ts';
+
+/** `start` stands at the chapter's beginning, and is only copied. `end` is the cluster after the chapter. */
+export async function tryGoals(
+  start: StepPlayer,
+  end: World,
+  moves: readonly string[],
+  isExercise: boolean,
+): Promise<TriedGoals> {
+  const [before, after] = [storeOf(start.world), storeOf(end)];
+  const goals = [
+    // Docker makes up the name of a container that was given none.
+    ...proposeGoals(start.world.snapshot(), end.snapshot()).filter(
+      ({ check }) => !('container' in check) || moves.some((move) => move.includes(check.container ?? '')),
+    ),
+    ...(before && after ? specGoals(before, after) : []),
+  ];
+  const failed = (fault: GoalFault): TriedGoals => ({ goals, fault, needed: 0 });
+  if (goals.length === 0) return failed({ is: 'none' });
+  const solved = await attempt(start, goals, moves);
+  if (!solved.wasDone) return failed({ is: 'unmet' });
+  if ((await attempt(start, goals, [])).wasDone) return failed({ is: 'idle' });
+  let needed = 0;
+  for (const [index, move] of isExercise ? moves.entries() : []) {
+    if (parseMove(move).kind === 'wait') continue;
+    const partly = await attempt(start, goals, moves.toSpliced(index, 1));
+    if (!partly.wasDone) needed++;
+    else if (!deepEqual(outcomeOf(partly.world), outcomeOf(solved.world))) return failed({ is: 'loose', move });
+  }
+  return { goals, fault: null, needed };
+}
+
+/** Plays the moves as a student would, and gives the goals time. */
+async function attempt(start: StepPlayer, goals: readonly Goal[], moves: readonly string[]): Promise<StepPlayer> {
+  const player = start.fork();
+  player.watch({ title: '', text: [], goals });
+  await player.runTrials();
+  for (const move of moves) await player.playIfPossible(parseMove(move));
+  await player.passUntilDone(STEP_TIMEOUT_SECONDS);
+  return player;
+}
+
+/** What the commands have decided, in more detail than the goals check it. */
+function outcomeOf(world: World): unknown {
+  const store = storeOf(world);
+  const { links = [], machines } = world.snapshot();
+  return {
+    // The counts of running tasks are left to the goals, because they change from moment to moment in a crash loop.
+    state: Object.entries(clusterStateOf(world, { placement: false }))
+      .filter(([name]) => !name.startsWith('service '))
+      .sort(),
+    services: store?.services.map(({ Spec }) => serviceCommand(Spec, store.networks)).sort(),
+    cut: links.filter(({ cut }) => cut).map(({ from, to }) => `${from} ${to}`),
+    closed: machines.map(({ closedPorts }) => closedPorts),
+  };
+}

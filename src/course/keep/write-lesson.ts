@@ -1,0 +1,147 @@
+/** Writes a kept lecture in the Markdown format of lessons. */
+import { t } from '@lingui/core/macro';
+import type { LectureChapter, Opening, ReplayedChapter, ReplayPlan } from '../../protocol/kept-lecture.ts';
+import type { AskedNote, ShownNote } from '../../protocol/lecture-note.ts';
+import { splitCode } from '../format/blocks.ts';
+import { writeDecisions } from '../format/markdown/decisions.ts';
+import { OUTPUT, RECAP_MARK } from '../format/markdown/derived-parts.ts';
+import { actionLines, fenced, oneLine, paragraph, tabNameOf, yaml } from '../format/markdown/write-markdown.ts';
+import { LAYERS, PART_OF_LAYER, SWITCHED_LAYERS } from '../format/page-parts.ts';
+
+/** A question's wrong answers are the teacher's, and its right one is what happened. */
+export interface Prediction {
+  question: string;
+  wrong: readonly string[];
+}
+
+export interface KeptChapter extends LectureChapter {
+  /** The teacher's own words. */
+  words: string;
+  form: 'plain' | 'prediction' | 'exercise';
+  prediction: Prediction;
+}
+
+/** What the replay has shown of a chapter. `recap` is the caption's headline and its second line. */
+export interface ChapterResult extends Pick<ReplayedChapter, 'commands' | 'tried'> {
+  recap: readonly [lead: string, rest: string];
+}
+
+export interface KeptLesson {
+  id: string;
+  title: string;
+  opening: Opening;
+  chapters: readonly (readonly [KeptChapter, ChapterResult])[];
+}
+
+const MAX_NAME = 200;
+const MAX_OUTPUT_LINES = 12;
+const MAX_OUTPUT_WIDTH = 200;
+
+const name = (text: string): string => oneLine(text).slice(0, MAX_NAME);
+const document = (front: object, parts: readonly string[]): string =>
+  `${[`---\n${yaml({ swarmscopeLesson: 2, ...front })}\n---`, ...parts].join('\n\n')}\n`;
+const startOf = (opening: Opening): object =>
+  'moment' in opening ? opening : { start: opening.start, decisions: writeDecisions(opening.decisions) };
+const actions = (block: string, moves: readonly string[]): string[] =>
+  moves.length > 0 ? [fenced(block, actionLines(moves))] : [];
+
+/** Only the start and the moves. */
+export function writeBareLesson({ opening, chapters }: Pick<ReplayPlan, 'opening' | 'chapters'>): string {
+  return document(
+    { title: '-', ...startOf(opening) },
+    chapters.flatMap(({ moves }) => ['## -', ...actions('do', moves)]),
+  );
+}
+
+export function writeKeptLesson({ id, title, opening, chapters }: KeptLesson): string {
+  let view = 'cluster';
+  const steps = chapters.flatMap(([chapter, result], index) => {
+    const before = view;
+    view = chapter.shown?.view ?? view;
+    const settings = settingsOf(chapter, view === before ? undefined : view);
+    const heading = name(chapter.title) || t`Step ${index + 1}`;
+    return [`## ${heading}`, ...(settings ? [fenced('step', settings)] : []), ...bodyOf(chapter, result)];
+  });
+  return document({ id, title: name(title) || t`Untitled lesson`, ...startOf(opening) }, steps);
+}
+
+function settingsOf({ form, shown, follows, url, moves }: KeptChapter, view: string | undefined): string | null {
+  const hasCommand = form === 'exercise' || moves.some((move) => /^[\w-]+: /.test(move));
+  const { show, hide } = layersOf(shown);
+  const settings = {
+    ...(form === 'exercise' && { kind: 'challenge' }),
+    ...(tabNameOf(view) && { view: tabNameOf(view) }),
+    // The student can type at any point.
+    ...(!hasCommand && { panels: ['terminal'] }),
+    ...(url && url.length <= MAX_NAME && { url }),
+    ...(follows && form !== 'exercise' && { follow: true }),
+    show: [...show, 'caption'],
+    ...(hide.length > 0 && { hide }),
+  };
+  return yaml(settings);
+}
+
+/** A lesson's word for a layer covers several switches. It is hidden only if all of them were off. */
+export function layersOf(shown: ShownNote | null): Record<'show' | 'hide', string[]> {
+  const { on = [], off = [] } = shown ?? {};
+  const switchesOf = (part: string): string[] => SWITCHED_LAYERS.filter((layer) => PART_OF_LAYER[layer] === part);
+  return {
+    show: LAYERS.filter((part) => switchesOf(part).some((layer) => on.includes(layer))),
+    hide: LAYERS.filter((part) => switchesOf(part).every((layer) => off.includes(layer))),
+  };
+}
+
+function bodyOf(chapter: KeptChapter, { recap, commands, tried }: ChapterResult): string[] {
+  const { form, moves, prediction, asked } = chapter;
+  const words = chapter.words.split(/\n\s*\n/).flatMap((text) => (text.trim() ? prose(text) : []));
+  const goals = tried && tried.fault === null ? [fenced('goals', yaml(tried.goals))] : [];
+  if (asked) return [...words, predict(prediction, [asked.answer[0] ?? '', asked.answer.slice(1).join(' ')], asked)];
+  if (form === 'prediction') return [...words, predict(prediction, recap), ...actions('do', moves), ...goals];
+  if (form === 'exercise')
+    return [
+      ...(words.length > 0 ? words : [t`Meet the goals with commands of your own.`]),
+      ...goals,
+      ...actions('solution', moves),
+    ];
+  const summary = recap.join(' ').trim();
+  return [
+    ...words,
+    ...actions('do', moves),
+    ...(summary ? [`${RECAP_MARK}\n${prose(summary)}`] : []),
+    ...outputOf(commands),
+  ];
+}
+
+/** The text is literal, except for code in backquotes. */
+const prose = (text: string): string => paragraph(splitCode(text));
+
+function predict({ question, wrong }: Prediction, [lead, rest]: ChapterResult['recap'], asked?: AskedNote): string {
+  const right = { say: name(lead), right: true, feedback: rest || lead };
+  const answers = wrong
+    .map(name)
+    .filter((say) => say !== '' && say !== right.say)
+    .map((say) => ({ say }));
+  const { setting, value, commands } = asked ?? {};
+  const experiment = asked && { action: 'latest', ...(commands ? { commands } : { setting, value }) };
+  // Only tests and the course shuffle their answers.
+  const place = lead.length % (answers.length + 1);
+  return fenced('predict', yaml({ question, experiment, answers: answers.toSpliced(place, 0, right) }));
+}
+
+function outputOf(commands: ChapterResult['commands']): string[] {
+  const lines = transcriptOf(commands.filter(({ output }) => output.some((line) => line.trim() !== '')));
+  // A line of output must not close the block.
+  return lines.length > 0 ? [fenced(OUTPUT, lines.map((line) => line.replace(/^(\s*)```/, "$1'''")).join('\n'))] : [];
+}
+
+/** The commands as a terminal shows them, with long output shortened. */
+export function transcriptOf(commands: ChapterResult['commands']): string[] {
+  const shortened = (lines: readonly string[]): string[] =>
+    (lines.length > MAX_OUTPUT_LINES ? [...lines.slice(0, MAX_OUTPUT_LINES - 1), '…'] : lines).map((line) =>
+      line.length > MAX_OUTPUT_WIDTH ? `${line.slice(0, MAX_OUTPUT_WIDTH)}…` : line,
+    );
+  return commands.flatMap(({ host, command, output }) => [
+    ...shortened(`${host} $ ${command}`.split('\n')),
+    ...shortened(output),
+  ]);
+}

@@ -1,0 +1,41 @@
+/**
+ * A note is an optional input that the engine ignores. It records how the other inputs came about, so that the history
+ * can be kept as a lesson. Autosaves and session files hold notes, and links leave them out.
+ */
+import type { Micros } from './events.ts';
+import type { UserAction } from './undo.ts';
+
+export type LectureNote =
+  /** A command line begins. `line` pairs it with its end. */
+  | { is: 'typed'; line: number; host: string; command: string }
+  /** `stdin` is what the command has read from the keyboard. */
+  | { is: 'ended'; line: number; exit: number; stdin?: string }
+  /** An editor has saved the file, or it was dropped on a terminal. Masking removes a `file` that may not leave. */
+  | { is: 'saved'; host: string; file?: { path: string; text: string } }
+  /** The next input comes from a click or a script, although a command is running. */
+  | { is: 'clicked' }
+  | { is: 'undone'; action: UserAction }
+  | { is: 'followed'; sentAt: Micros }
+  | PageNote;
+
+export type PageNote = ShownNote | AskedNote;
+
+/** The view, and the layers that the user has switched on and off. */
+export interface ShownNote {
+  is: 'shown';
+  view: string;
+  on: readonly string[];
+  off: readonly string[];
+}
+
+/** What if has answered a question. `actedAt` is the time of the action that it was about. */
+export interface AskedNote {
+  is: 'asked';
+  actedAt: Micros;
+  title: string;
+  /** The answer's headline, and then its other sentences. */
+  answer: readonly string[];
+  setting?: string | undefined;
+  value?: string | undefined;
+  commands?: string | undefined;
+}
