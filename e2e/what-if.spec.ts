@@ -52,7 +52,7 @@ test('the recap asks about the heartbeat, a dot can be watched, and the change c
   await dots.last().press('Enter');
   await screen.getByRole('slider', { name: 'Time since the action' }).press('End');
   await expect(screen).toContainText(`Until all tasks run ${figure}`);
-  await expect(page.frameLocator('dialog iframe').locator('[data-caption]')).toContainText(/running/);
+  await expect(page.frameLocator('dialog iframe').locator('[data-caption]')).toContainText('All services run normally');
   await page.keyboard.press('Escape');
   await expect(dots).toHaveCount(100);
   expect(await swarm.snapshot()).toEqual(before);
@@ -124,4 +124,17 @@ test('an exercise offers no What if @long', async ({ swarm, page }) => {
   await expect(page.getByRole('menuitem', { name: 'Help and shortcuts' })).toBeVisible();
   await expect(page.getByRole('menuitem', { name: 'What if…' })).toHaveCount(0);
   await expect(page.evaluate(() => window.swarmscope.whatIf())).rejects.toThrow('not available in a lesson');
+});
+
+test('a scene answers its question with an experiment @long', async ({ swarm, page }) => {
+  await swarm.openRunning('./?scene=split-vote');
+  const button = page.getByRole('button', { name: 'Try it on many copies' });
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(button).toBeVisible({ timeout: 500 });
+  }).toPass(ANSWER);
+  await button.click();
+  await expect(answerOf(page)).toContainText(/A leader would be elected about \d+ ms later/, ANSWER);
+  await page.keyboard.press('PageDown');
+  await expect(screenOf(page)).toBeHidden();
 });

@@ -60,6 +60,14 @@ export const GUIDE_PICTURES: Record<string, Arrange> = {
     return page;
   },
 
+  async 'what-if'(swarm) {
+    await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
+    await swarm.advance(30);
+    await press(swarm.page, 'What if…');
+    await swarm.page.getByRole('button', { name: 'Watch side by side' }).waitFor({ timeout: 90_000 });
+    return swarm.page;
+  },
+
   async scene(swarm) {
     await swarm.openRunning('./?scene=worker-dies');
     const { bar, band } = new PresenterBar(swarm.page);

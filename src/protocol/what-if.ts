@@ -82,6 +82,8 @@ export interface Run {
   disturbed: readonly string[];
   /** The settings that the engine has waited for, or decided by. */
   settings: readonly Setting[];
+  /** A service has lacked tasks at some time. */
+  wasShort: boolean;
   /** The first service that still lacked tasks at the end. */
   short?: { service: string; running: number; desired: number };
   /** The state in which an update that the action began has ended. */

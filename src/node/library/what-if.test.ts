@@ -99,6 +99,17 @@ test('a change that moves the tasks out of the way says so', async () => {
   expect(notes).toEqual(['The change moved web away from the fault in 2 of 2 runs.']);
 });
 
+test('a change that replaces a task by the way leaves it where the fault hits it', async () => {
+  const swarm = await createSwarm();
+  await swarm.run('node1', 'docker service create --name db redis');
+  await swarm.fault(
+    'power-off',
+    (await swarm.snapshot()).tasks.find(({ serviceName }) => serviceName === 'db')!.machine!,
+  );
+  const { notes } = await swarm.whatIf({ changes: { other: ['docker service update --env-add A=1 db'] }, runs: 1 });
+  expect(notes).toEqual([]);
+});
+
 test('a slow change gathers no more data to lose', async () => {
   const swarm = await createSwarm({ start: 'voting-app' });
   await swarm.visitors(true);

@@ -27,12 +27,15 @@ async function rowsOf(
       runs: RUNS,
     },
   });
-  return answer!.variants.map(({ name, runs }) => ({
-    what: `${profile}, ${name}, ${runs.length} runs`,
-    unit: 'ms',
-    values: sampleOf(runs, 'leaderless').map((seconds) => 1000 * seconds),
-    better: 'none',
-  }));
+  return answer!.variants.map(({ name, runs }) => {
+    const ended = sampleOf(runs, 'leaderless').filter(Number.isFinite);
+    return {
+      what: `${profile}, ${name}: the ${ended.length} of ${runs.length} runs that elect a leader`,
+      unit: 'ms',
+      values: ended.map((seconds) => 1000 * seconds),
+      better: 'none',
+    };
+  });
 }
 
 export const elections: Section = {

@@ -12,7 +12,12 @@ import * as commands from '../commands.ts';
 import { type PageConnection, Session } from './session.ts';
 
 // The pages' clock does not wait for code to load.
-await Promise.all([commands.fetchTools(), import('../sharing/exits.ts'), import('./session-what-if.ts')]);
+await Promise.all([
+  commands.fetchTools(),
+  import('../sharing/exits.ts'),
+  import('../sharing/readers.ts'),
+  import('./session-what-if.ts'),
+]);
 
 const start = (managers: number, seed = 7): Start => ({
   name: 'test',

@@ -54,6 +54,7 @@ interface Rested {
 interface Changed {
   trial: Trial;
   broken: string[];
+  /** True if where its tasks are is luck, and may matter. */
   movesTasks: boolean;
 }
 
@@ -71,7 +72,11 @@ const USUAL_COST = 500_000;
 const MAX_COST = 2_500_000;
 /** With fewer, even two samples that do not overlap are within the noise. */
 const FEWEST_RUNS = 8;
-/** A change that replaces tasks is made anew for each such group of runs, since where they land is luck too. */
+/**
+ * A change that replaces tasks scatters them, which a setting that had always been there would not have done. So it is
+ * made up to this many times, until the action hits the same tasks. Failing that, each group of runs gets another try.
+ */
+const PLACEMENT_TRIES = 16;
 const GROUP = 10;
 /** A longer heartbeat is brought forward, so that no run has to wait for it. */
 const LONGEST_PHASE: Micros = 60 * SECOND;
@@ -166,7 +171,7 @@ export class Experiment {
   async #variants(changes: readonly Change[]): Promise<PreparedVariant[]> {
     const all = [{ name: 'unchanged', lines: [] }, ...changes];
     const firsts: Changed[] = [];
-    for (const change of all) firsts.push(await this.#changed(change, 0));
+    for (const change of all) firsts.push(await this.#changedInPlace(change));
     const age = Math.max(...firsts.map(({ trial }) => trial.world.now + phaseOf(trial)));
     const aged = async ({ trial, broken }: Changed): Promise<Rested> => {
       await trial.advance(age - phaseOf(trial) - trial.world.now);
@@ -184,6 +189,25 @@ export class Experiment {
         },
       };
     });
+  }
+
+  async #changedInPlace(change: Change): Promise<Changed> {
+    const first = await this.#changed(change, 0);
+    const usual = first.movesTasks ? this.#hitIn(this.#rested.copy()).join() : '';
+    for (let attempt = 0; usual !== '' && attempt < PLACEMENT_TRIES; attempt++) {
+      const changed = attempt === 0 ? first : await this.#changed(change, attempt);
+      if (this.#hitIn(changed.trial).join() === usual) return { ...changed, movesTasks: false };
+    }
+    return first;
+  }
+
+  /** For each task on the hosts that the action hits, the name of its service. */
+  #hitIn({ world }: Trial): string[] {
+    const { hosts } = this.#action;
+    const running = world
+      .snapshot()
+      .tasks.filter(({ state, desiredState }) => state === 'running' && desiredState === 'running');
+    return running.flatMap(({ machine, serviceName }) => (hosts.includes(machine ?? '') ? serviceName : [])).sort();
   }
 
   async #changed({ name, lines }: Change, group: number): Promise<Changed> {
@@ -212,19 +236,14 @@ export class Experiment {
   async #repeat(trial: Trial): Promise<Run> {
     await trial.advance(LEAD_IN);
     const action = this.#action;
-    const { hosts } = action;
-    const { tasks } = trial.world.snapshot();
+    const hit = this.#hitIn(trial);
     const observer = new Observer(trial, {
       expectsHarm: action.isFault,
       ignored: this.#ignored,
       countsRequests: true,
       isElection: this.#setting.isElection ?? false,
     });
-    const hit = tasks.filter(
-      ({ machine, state, desiredState }) =>
-        state === 'running' && desiredState === 'running' && hosts.includes(machine ?? ''),
-    );
-    const hitsLeader = hosts.includes(observer.condition.leader ?? '');
+    const hitsLeader = action.hosts.includes(observer.condition.leader ?? '');
     const repetition = action.begin(trial);
     await observer.follow(() => {
       repetition.proceed();
@@ -233,7 +252,7 @@ export class Experiment {
     const { error } = repetition;
     return {
       ...observer.result,
-      hit: hit.map(({ serviceName }) => serviceName).sort(),
+      hit,
       hitsLeader,
       ...(error && { error }),
     };

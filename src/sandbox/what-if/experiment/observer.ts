@@ -64,6 +64,7 @@ export class Observer {
   readonly #failedNodes = new Set<string>();
   readonly #markedDown = new Map<string, Micros>();
   #falseAlarms = 0;
+  #wasShort = false;
   readonly #updated = new Set<string>();
   readonly #lost = new Map<string, number>();
   /** When each service was last seen to be short of tasks or updating. */
@@ -133,6 +134,7 @@ export class Observer {
     const { leader, short, updating, absent, misjudged } = this.condition;
     for (const node of absent) if (!this.#absentBefore.has(node)) this.#failedNodes.add(node);
     for (const name of [...short.map(({ service }) => service), ...updating]) this.disturbedAt.set(name, at);
+    this.#wasShort ||= short.length > 0;
     for (const name of updating) this.#updated.add(name);
     if (leader === null) this.#leaderlessSince ??= leaderAt;
     else {
@@ -186,6 +188,7 @@ export class Observer {
       settings: [...this.#settings.values()],
       failedNodes: [...this.#failedNodes],
       disturbed: [...this.disturbedAt.keys()],
+      wasShort: this.#wasShort,
       ...(short && { short }),
       ...(update && { update }),
     };

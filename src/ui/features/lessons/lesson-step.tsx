@@ -161,14 +161,13 @@ function HintsAndFeedback({ step }: { step: Step }): JSX.Element {
             <InlineText text={earlierQuestion.question} />
           </span>{' '}
           <AnswerFeedback predict={earlierQuestion} answer={earlierWork.answer} />
+          <ExperimentButton predict={earlierQuestion} />
         </Message>
       )}
       {step.predict && hasVerdict && (
         <Message isNew={!isPastStep}>
           <AnswerFeedback predict={step.predict} answer={answer} />
-          <span className="mt-1 flex empty:hidden">
-            <ExperimentButton predict={step.predict} />
-          </span>
+          <ExperimentButton predict={step.predict} />
         </Message>
       )}
     </div>

@@ -5,6 +5,7 @@
 
 import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
+import { ExperimentButton } from '../../actions/experiment-button.tsx';
 import { Alert } from '../../components/alert.tsx';
 import { useFittedFontSize } from '../../components/use-fitted-font-size.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
@@ -62,14 +63,19 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
           {hasAllControls && status === 'waiting' && caption}
         </>
       );
-    return (
-      <FittedText>
-        {position.phase === 'before' || status === 'playing' ? (
+    if (position.phase === 'before' || status === 'playing')
+      return (
+        <FittedText>
           <OpenQuestion predict={predict} className="@min-[560px]:grid-cols-[repeat(auto-fit,minmax(150px,1fr))]" />
-        ) : (
+        </FittedText>
+      );
+    return (
+      <div className="flex min-h-0 flex-1 *:min-w-0 @max-[640px]:flex-col">
+        <FittedText>
           <AnsweredQuestion predict={predict} />
-        )}
-      </FittedText>
+        </FittedText>
+        <ExperimentButton predict={predict} isMain className="self-center px-5" />
+      </div>
     );
   };
   return (

@@ -2,6 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Stop } from '../../../course/talks/talk.ts';
+import { ExperimentButton } from '../../actions/experiment-button.tsx';
 import { isLoopback } from '../../actions/file-address.ts';
 import { qrCode, qrSvg } from '../../components/qr-code.ts';
 import { useFittedFontSize } from '../../components/use-fitted-font-size.ts';
@@ -34,7 +35,12 @@ export default function Slide(): JSX.Element | null {
         {stop.kind === 'question' && position.phase === 'before' && (
           <OpenQuestion predict={stop.predict} className="" />
         )}
-        {stop.kind === 'question' && position.phase === 'after' && <AnsweredQuestion predict={stop.predict} />}
+        {stop.kind === 'question' && position.phase === 'after' && (
+          <>
+            <AnsweredQuestion predict={stop.predict} />
+            <ExperimentButton predict={stop.predict} isMain />
+          </>
+        )}
       </div>
     </section>
   );

@@ -32,7 +32,8 @@ function secondsText(seconds: number, decimals: number): string {
   return `${seconds.toLocaleString(i18n.locale, { minimumFractionDigits: digits, maximumFractionDigits: digits })} s`;
 }
 
-export const roughly = (seconds: number): string => secondsText(seconds, seconds < 3 ? 1 : 0);
+export const roughly = (seconds: number): string =>
+  secondsText(seconds < 1 ? Number(seconds.toPrecision(1)) : seconds, seconds < 3 ? 1 : 0);
 
 const allRuns = (variants: readonly Pick<Variant, 'runs'>[]): Run[] => variants.flatMap(({ runs }) => runs);
 
@@ -91,14 +92,21 @@ export interface Verdict {
 
 export function verdictOf(answer: Answer): Verdict {
   const [unchanged, changed] = answer.variants as [Variant, Variant?];
-  if (!changed) return { headline: luckText(answer), rest: endingText(unchanged, false), differences: [] };
+  if (!changed) {
+    const headline = luckText(answer);
+    return { headline, rest: endingText(unchanged, false).filter((text) => text !== headline), differences: [] };
+  }
   const { charted } = chartedMeasures(answer);
   const isAbsolute = ({ measure, before, after }: Difference): number =>
     Number(!Number.isFinite(before + after) && (measure === 'leaderless' || measure === 'recovered'));
   // A quicker update is no gain in itself, but one that drops no request is.
   const isUpdate = changed.runs.some(({ update }) => update);
-  const weight = ({ measure }: Difference): number =>
-    isUpdate && measure === 'failedRequests' ? BY_WEIGHT.indexOf('recovered') - 0.5 : BY_WEIGHT.indexOf(measure);
+  // Beside a real failure, a false alarm is the price, and not the answer.
+  const hasFailure = changed.runs.some(({ failedNodes }) => failedNodes.length > 0);
+  const weight = ({ measure }: Difference): number => {
+    if (isUpdate && measure === 'failedRequests') return BY_WEIGHT.indexOf('recovered') - 0.5;
+    return hasFailure && measure === 'falseAlarms' ? BY_WEIGHT.indexOf('recovered') + 0.5 : BY_WEIGHT.indexOf(measure);
+  };
   const differences = differencesOf(unchanged, changed)
     .filter(({ measure }) => charted.includes(measure))
     .sort((a, b) => isAbsolute(b) - isAbsolute(a) || weight(a) - weight(b));
@@ -141,8 +149,8 @@ function differenceText(difference: Difference, unchanged: Variant, changed: Var
   if (!isTime(measure)) return countText(difference);
   if (endedBefore === 0 && ended === total) {
     if (measure === 'noticed') return t`The failure would be noticed, after about ${time}.`;
-    if (after === 0)
-      return measure === 'leaderless' ? t`The swarm would keep its leader.` : t`No task would be missing.`;
+    if (measure === 'leaderless' && after === 0) return t`The swarm would keep its leader.`;
+    if (measure === 'recovered' && !changed.runs.some(({ wasShort }) => wasShort)) return t`No task would be missing.`;
     return measure === 'leaderless'
       ? t`The swarm would have a leader again, after about ${time}.`
       : t`All tasks would run again, after about ${time}.`;
@@ -200,14 +208,16 @@ function countText({ measure, isLess, before: was, after: is }: Difference): str
 
 /** Says how the runs that did not recover have ended. */
 function endingText({ runs }: Variant, isChanged: boolean): string[] {
-  const stuck = runs.find(({ figures }) => figures.recovered === null || figures.leaderless === null);
-  if (!stuck)
-    return isChanged && runs.every(({ update }) => update === 'rollback_completed')
-      ? [t`The update is rolled back.`]
-      : [];
+  const endless = runs.filter(({ figures }) => figures.recovered === null || figures.leaderless === null);
+  const [stuck] = endless;
+  const endsAs = (state: string): boolean => runs.every(({ update }) => update === state);
+  const paused = endsAs('paused') ? [t`The update is paused.`] : [];
+  if (!stuck) return isChanged && endsAs('rollback_completed') ? [t`The update is rolled back.`] : paused;
+  const [count, total] = [runs.length - endless.length, runs.length];
+  if (count > 0) return [t`Luck decides: the swarm recovers in ${count} of ${total} runs.`];
   if (stuck.figures.leaderless === null) return [t`No leader is elected, so no task is replaced.`];
   const time = roughly(stuck.seconds);
   if (!stuck.short) return [t`The update is still under way after ${time}.`];
   const { service, running, desired } = stuck.short;
-  return [t`After ${time}, ${service} still has ${running} of ${desired} tasks.`];
+  return [...paused, t`After ${time}, ${service} still has ${running} of ${desired} tasks.`];
 }

@@ -119,7 +119,10 @@ function managersOffer(circumstances: Circumstances): Offer {
         label: String(count),
         lines: managerLines(count - now, circumstances),
       })),
-    about: t`A leader needs the votes of a majority of all managers, the dead ones included.`,
+    about:
+      typeof run.figures.leaderless === 'number'
+        ? t`The first manager to time out starts the election. It needs the votes of a majority, the dead ones counted.`
+        : t`A leader needs the votes of a majority of all managers, the dead ones included.`,
     hasMattered: 'leaderless' in run.figures,
   };
 }

@@ -1,7 +1,7 @@
 /** The parts that the screen's pages have in common: the question, the answer, and the row of buttons. */
 import { t } from '@lingui/core/macro';
 import { Download, Link } from 'lucide-react';
-import { type JSX, type ReactNode, useState } from 'react';
+import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Variant } from '../../../protocol/what-if.ts';
 import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
@@ -58,8 +58,13 @@ export function Headline({
   rest: ReactNode;
   isFailure?: boolean;
 }): JSX.Element {
+  const ref = useRef<HTMLDivElement>(null);
+  // The page that this one replaces may have had the focus.
+  useEffect(() => {
+    if (document.activeElement === document.body) ref.current?.focus();
+  }, []);
   return (
-    <div role="status" tabIndex={-1} data-begin-here className="mt-2 min-h-15 flex-none outline-none">
+    <div ref={ref} role="status" tabIndex={-1} data-begin-here className="mt-2 min-h-15 flex-none outline-none">
       <p
         className={`text-[27px] leading-8 font-bold tracking-tight phone:text-title ${isFailure ? 'text-danger' : ''}`}
       >

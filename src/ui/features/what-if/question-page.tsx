@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { TriangleAlert } from 'lucide-react';
-import { type JSX, useState } from 'react';
+import { type JSX, useEffect, useState } from 'react';
 import { caveatsOf } from '../../../diagnosis/what-if/caveats.ts';
 import { sampleOf } from '../../../diagnosis/what-if/differences.ts';
 import { medianIndex } from '../../../lib/statistics.ts';
@@ -26,7 +26,7 @@ import type { MenuItem, MenuSection } from '../../components/menu.tsx';
 import { LoadingBar } from '../../components/progress-bar.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
-import { changeInquiry } from '../../state/what-if.ts';
+import { changeInquiry, noteAnswered } from '../../state/what-if.ts';
 import { call, hasOwnWorker } from '../../state/worker-client.ts';
 import { chartedMeasures, type Verdict, verdictOf } from './answer-words.ts';
 import { Chart } from './chart.tsx';
@@ -73,11 +73,19 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
   const revise = (change: Inquiry): void => changeInquiry({ ...inquiry, subject, ...change });
   const watch = hasOwnWorker() && work.state !== 'running' ? (dots: RunRef[]) => revise({ dots }) : null;
 
+  const title = titleOf(offer?.label, choice?.label, typed.length > 0, when);
+  const headline = verdict?.headline;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an answer is noted once, when it is complete.
+  useEffect(() => {
+    if (!headline) return;
+    const asked = { ...inquiry, subject, setting: offer?.id ?? inquiry.setting, value: choice?.value, dots: undefined };
+    noteAnswered({ inquiry: asked, question: title, answer: headline, lines });
+  }, [answer, headline]);
+
   if (inquiry.dots && answer && work.state !== 'running') {
-    const [setting, value] = [offer?.label, choice?.label ?? ''];
     return (
       <Watch
-        title={setting ? t`What if ${setting} had been ${value} when ${when}?` : t`A run in which ${when}`}
+        title={lines.length > 0 ? title : t`A run in which ${when}`}
         question={question}
         dots={inquiry.dots}
         labels={labels}
@@ -204,6 +212,15 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
       </Footer>
     </>
   );
+}
+
+/** The question as plain text. */
+function titleOf(setting: string | undefined, value: string | undefined, hasCommands: boolean, action: string): string {
+  if (setting && value) return t`What if ${setting} had been ${value} when ${action}?`;
+  const change = hasCommands ? t`these commands` : t`nothing`;
+  return hasCommands
+    ? t`What if ${change} had been run before ${action}?`
+    : t`What if ${change} had been different when ${action}?`;
 }
 
 /** A lesson names a setting without its service. */

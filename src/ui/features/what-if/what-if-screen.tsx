@@ -1,7 +1,7 @@
 /** The What if screen. It covers the page, whose cluster is paused meanwhile and stays as it is. */
 
 import { t } from '@lingui/core/macro';
-import { type JSX, type KeyboardEvent, useEffect } from 'react';
+import { type CSSProperties, type JSX, type KeyboardEvent, useEffect } from 'react';
 import { readyQuestions } from '../../../content/scenarios/ready-questions.ts';
 import { type Inquiry, MANAGERS_TABLE, type Repeatable, type Subject, TABLE_ID } from '../../../protocol/what-if.ts';
 import { isSolvingExercise } from '../../actions/can-ask-what-if.ts';
@@ -17,6 +17,7 @@ import { requestedPlayback, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { changeInquiry, useInquiry } from '../../state/what-if.ts';
 import { call } from '../../state/worker-client.ts';
+import { useElementSize } from '../../views/canvas/element-size.ts';
 import { actionsText, linesText } from './action-words.ts';
 import { ManagersTable } from './managers-table.tsx';
 import { Header, Headline, SHEET } from './parts.tsx';
@@ -25,11 +26,15 @@ import { useWork } from './use-work.ts';
 
 /** The menu lists the latest actions only. */
 const MAX_ACTIONS = 6;
+/** Presentation mode enlarges the screen only while this is left, which all measures need. */
+const ROOM = { width: 1280, height: 720 };
 
 export default function WhatIfScreen(): JSX.Element {
   const inquiry = useInquiry((state) => state.inquiry);
   const isSimulated = useCapability('virtualTime');
   useEffect(() => (isSimulated ? pauseMeanwhile() : undefined), [isSimulated]);
+  const [area, { width, height }] = useElementSize<HTMLDivElement>();
+  const fit = Math.max(1, Math.min(width / ROOM.width, height / ROOM.height));
   const { subject } = inquiry;
   const back = inquiry.dots ? () => changeInquiry({ ...inquiry, dots: undefined }) : closeDialog;
   return (
@@ -39,9 +44,11 @@ export default function WhatIfScreen(): JSX.Element {
       onKeyDown={leaveByClicker}
       className="h-dvh max-h-none w-dvw max-w-none bg-stage p-0 text-t1"
     >
+      <div ref={area} aria-hidden="true" className="pointer-events-none absolute inset-0" />
       <div
         data-pictured
-        className="flex h-[calc(100*var(--dvh))] flex-col overflow-y-auto px-7 py-3.5 [zoom:var(--overlay-zoom,1)] phone:px-3 phone:pt-0"
+        style={{ '--fit': fit } as CSSProperties}
+        className="flex h-full flex-col overflow-y-auto px-7 py-3.5 [zoom:min(var(--overlay-zoom,1),var(--fit))] phone:px-3 phone:pt-0"
       >
         {isSimulated ? (
           <Pages inquiry={subject?.is === 'ready' && subject.id === TABLE_ID ? { setting: MANAGERS_TABLE } : inquiry} />
