@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
+import { SAVED_VIEW_KEY } from '../src/protocol/saved-view-key.ts';
 import {
   expectedFacts,
   observedFacts,
@@ -141,8 +142,10 @@ for (const sample of savedSamples) {
     await openers[sample.kind](swarm, sample);
     await expect.poll(async () => (await swarm.snapshot()).now / 1e6).toBe(facts.seconds);
     await swarm.painted();
-    const { lens, marks = [] } = JSON.parse((await page.evaluate(() => window.swarmscope.share())).file);
-    expect(lens).toBe(facts.lens);
+    const { [SAVED_VIEW_KEY]: lens, marks = [] } = JSON.parse(
+      (await page.evaluate(() => window.swarmscope.share())).file,
+    );
+    expect(lens).toBe(facts[SAVED_VIEW_KEY]);
     expect(marks.map(({ at, name }) => `${at / 1e6} ${name}`)).toEqual(facts.bookmarks);
     expect((await page.evaluate(() => window.swarmscope.branches())).length).toBeGreaterThanOrEqual(
       facts.branches ?? 1,

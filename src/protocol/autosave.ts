@@ -1,6 +1,7 @@
 /** Autosave as the page sees it: summaries of the entries, and the view state that is saved with them. */
 
 import type { Micros } from './events.ts';
+import type { SAVED_VIEW_KEY } from './saved-view-key.ts';
 import type { UserAction } from './undo.ts';
 import { fieldsOf } from './untrusted.ts';
 
@@ -21,7 +22,7 @@ export interface SavedFile {
 
 /** The page's view state. The worker stores it, and the page interprets it. */
 export interface SavedView {
-  lens?: string;
+  [SAVED_VIEW_KEY]?: string;
   marks?: readonly SavedBookmark[];
   /** The title of the activity. */
   title?: string;

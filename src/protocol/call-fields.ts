@@ -6,6 +6,7 @@ import { malformedFault, withoutUnknownFields } from './fault-checks.ts';
 import type { Fault } from './faults.ts';
 import type { ImportRequest } from './import.ts';
 import { isRecord } from './is-record.ts';
+import { SAVED_VIEW_KEY } from './saved-view-key.ts';
 import type { Start } from './start.ts';
 
 /** Gives a field its named type, where the schema checks only what the session could not survive. */
@@ -32,7 +33,7 @@ export const stringRecord = v.custom<Readonly<Record<string, string>>>(
 );
 export const nonNegative = v.pipe(finite, v.minValue(0));
 export const marks = typed<readonly SavedBookmark[]>(v.array(v.looseObject({ at: nonNegative, name: text })));
-export const view = v.looseObject({ lens: v.optional(text), marks: v.optional(marks) });
+export const view = v.looseObject({ [SAVED_VIEW_KEY]: v.optional(text), marks: v.optional(marks) });
 
 /** One schema for a union whose members are told apart by the field `tag`. */
 export function taggedUnion(tag: string, members: Readonly<Record<string, v.ObjectEntries>>): v.GenericSchema {

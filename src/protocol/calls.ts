@@ -388,7 +388,7 @@ export const CALLS = {
     choices: v.optional(stringRecord),
   }).answers<{ deployment: Deployment }>(),
   /**
-   * Encodes the shown time as a link and a file, with the view (`lens`) and the bookmarks up to then. `link` is the
+   * Encodes the shown time as a link and a file, with the view and the bookmarks up to then. `link` is the
    * part of the URL that follows `#s=`, and `file` is the same session as JSON. `published` is the lesson or sheet
    * that someone else wrote, and `needed` names the private values whose placeholders change what happens.
    */

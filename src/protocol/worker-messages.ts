@@ -1,6 +1,6 @@
 /**
  * The messages between the page and the worker that runs the simulation. Some names on the wire are old: `world` is the
- * cluster, `start` a scenario, `moment` a time or a saved session, `lens` a view, `look` a seek, `keep` and `kept` the
+ * cluster, `start` a scenario, `moment` a time or a saved session, `look` a seek, `keep` and `kept` the
  * autosave, and `beside` the other side of a comparison.
  */
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { writeFault } from '../../protocol/fault-syntax.ts';
+import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { resolveFault, toLessonFault } from './fault-text.ts';
 import type { Lesson } from './lesson.ts';
@@ -23,9 +24,10 @@ describe('a lesson file', () => {
       hints: [{ when: { held: { typed: 'node ls', on: 'node4' }, seconds: 5 }, say: 'Ask a manager.' }],
       predict: { question: 'Who?', answers: ['a', 'b'], right: 1, because: 'So.' },
       solution: ['!power-off node1', 'wait 30'],
-      lens: 'raft',
     };
-    expect(readLesson(file({ steps: [full] }), 'own-a').steps).toEqual([full]);
+    expect(readLesson(file({ steps: [{ ...full, [SAVED_VIEW_KEY]: 'raft' }] }), 'own-a').steps).toEqual([
+      { ...full, lens: 'raft' },
+    ]);
   });
 
   it('survives a round trip', () => {

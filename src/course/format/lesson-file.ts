@@ -1,7 +1,9 @@
 /** Writes and reads lesson files of format 1, which are JSON. `lesson-schema.ts` defines what a file may contain. */
+
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { scenarios } from '../../content/scenarios/scenarios.ts';
+import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { Check } from './check.ts';
 import type { Lesson, Step } from './lesson.ts';
 import { checkSchema, headerSchema, lessonSchema, MAX_LESSON, stepSchema } from './lesson-schema.ts';
@@ -11,7 +13,17 @@ import { isMove } from './move.ts';
 /** Returns the contents of the lesson's file. */
 export function writeLesson({ fileId, title, about, start, moment, lens, steps }: Omit<Lesson, 'id'>): string {
   const startFields = moment === undefined ? { start: start.name } : { moment };
-  return JSON.stringify({ swarmscopeLesson: 1, id: fileId, title, about, ...startFields, lens, steps }, null, 2);
+  const savedSteps = steps.map(({ lens, ...step }) => ({ ...step, [SAVED_VIEW_KEY]: lens }));
+  const file = {
+    swarmscopeLesson: 1,
+    id: fileId,
+    title,
+    about,
+    ...startFields,
+    [SAVED_VIEW_KEY]: lens,
+    steps: savedSteps,
+  };
+  return JSON.stringify(file, null, 2);
 }
 
 /** Parses a lesson file and gives the lesson this `id`. A draft may have invalid buttons. Throws `BadLesson`. */
@@ -20,9 +32,17 @@ export function readLesson(text: string, id: string, isDraft = false): Lesson {
   const file = parseJson(text, t`This file is not a lesson: it is not valid JSON.`);
   if (!v.is(headerSchema, file)) throw new BadLesson(t`This file is not a Swarmscope lesson.`);
   if (file.swarmscopeLesson !== 1) throw new BadLesson(t`This lesson was made with a different version of Swarmscope.`);
-  const { id: fileId, title, about, start: name, moment, lens, steps } = parse(lessonSchema, file, '');
+  const {
+    id: fileId,
+    title,
+    about,
+    start: name,
+    moment,
+    [SAVED_VIEW_KEY]: lens,
+    steps,
+  } = parse(lessonSchema, file, '');
   if (steps.length === 0) throw new BadLesson(t`This lesson has no steps.`);
-  // `moment` is a saved cluster to start from, and `lens` is the view to open. Without a `moment`, a scenario is named.
+  // `moment` is a saved cluster to start from. Without a `moment`, a scenario is named.
   const start = moment === undefined ? scenarios.find((scenario) => scenario.name === name) : scenarios[0];
   if (!start) throw new BadLesson(t`This lesson starts from an unknown scenario.`);
   return {
@@ -51,7 +71,16 @@ export function firstInvalidButton(paragraphs: readonly string[]): string | null
 }
 
 function readStep(value: unknown, where: string, isDraft: boolean): Step {
-  const { title, kind, text, goals, hints, predict, solution, lens } = parse(stepSchema, value, where);
+  const {
+    title,
+    kind,
+    text,
+    goals,
+    hints,
+    predict,
+    solution,
+    [SAVED_VIEW_KEY]: lens,
+  } = parse(stepSchema, value, where);
   const invalidButton = firstInvalidButton(text) ?? solution?.find((move) => !isMove(move));
   if (!isDraft && invalidButton !== undefined)
     throw new BadLesson(t`${where} has an invalid button: ${invalidButton.slice(0, 80)}`);

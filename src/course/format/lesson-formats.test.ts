@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import { plainText } from './blocks.ts';
 import { lessonFileOf, readLessonFile, toEditorForm } from './lesson-formats.ts';
 
 const read = (text) => readLessonFile(text, 'own-a');
 const formatOne = (...steps) =>
-  read(JSON.stringify({ swarmscopeLesson: 1, title: 'A: b', start: 'first-swarm', lens: 'raft', steps }));
+  read(JSON.stringify({ swarmscopeLesson: 1, title: 'A: b', start: 'first-swarm', [SAVED_VIEW_KEY]: 'raft', steps }));
 const step = {
   title: 'One',
   text: ['Try `ls *`.', '[node1: docker node ls]', '[!link-quality node1 node2 delayMs=200]', '[wait 5]'],
@@ -12,7 +13,7 @@ const step = {
   hints: [{ when: { leader: 'nobody' }, say: 'Wait.\n```\nThen look.' }],
   predict: { question: 'How many?', answers: ['1', 'true'], right: 1, because: 'So.' },
   solution: ['wait 9'],
-  lens: 'network',
+  [SAVED_VIEW_KEY]: 'network',
 };
 
 describe('a lesson from the form', () => {

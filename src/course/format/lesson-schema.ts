@@ -2,9 +2,11 @@
  * The Valibot schemas of checks and of JSON lesson files. A file is untrusted: sizes are bounded, and unknown fields
  * are dropped, except in a check, where they are an error. `lesson-file.ts` turns the issues into messages.
  */
+
 import * as v from 'valibot';
 import { SETTINGS } from '../../docker/behaviour/settings.ts';
 import type { RaftDecision } from '../../protocol/raft-messages.ts';
+import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { NodeView, ServiceView, TaskStateName } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
 import { lessonIdSchema } from './lesson-id.ts';
@@ -266,7 +268,7 @@ export const stepSchema = v.object({
   hints: v.optional(list(v.object({ when: checkSchema, say: paragraph }), MAX_LIST)),
   predict: v.optional(prediction),
   solution: v.optional(list(paragraph, MAX_LIST)),
-  lens: view,
+  [SAVED_VIEW_KEY]: view,
 });
 
 /** Recognises a lesson file of any version. */
@@ -280,5 +282,5 @@ export const lessonSchema = v.object({
   about: v.nullish(name, ''),
   start: v.optional(v.unknown()),
   moment: v.optional(text(MAX_LESSON)),
-  lens: view,
+  [SAVED_VIEW_KEY]: view,
 });

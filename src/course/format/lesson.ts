@@ -1,7 +1,7 @@
 /**
  * The data model of a lesson: a scenario and a list of steps. Each step has text, goals that are checked against the
  * cluster and its history, hints for mistakes, and a solution that "Show me" and the tests run. Any way of meeting the
- * goals counts. The field `lens` is the view that is shown, and a move is one action (`move.ts`).
+ * goals counts. A move is one action (`move.ts`).
  */
 
 import type { Start } from '../../protocol/start.ts';

@@ -2,8 +2,7 @@
  * Decides which parts of the page a lesson step hides, so that a beginner sees only what matters. A part is a control
  * (such as the fault buttons) or a layer of the Overview (tasks, managers, network). A control is shown in the steps
  * that need it. A layer appears in the first step that needs it, and stays. A step needs what its text names, what its
- * actions (moves) and goals are about, and the controls for whatever the learner must do without a button. `lens` is
- * the view that a step selects.
+ * actions (moves) and goals are about, and the controls for whatever the learner must do without a button.
  */
 import { isRaftMove } from '../../protocol/faults.ts';
 import { type Check, leafChecksOf } from '../format/check.ts';

@@ -1,8 +1,10 @@
 // @module-tag slow
 /** Well-framed messages and requests with one wrong value somewhere inside: the simulation goes on for everyone else. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { PageCall, PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { testEvery } from '../../testing/fixtures/sample.ts';
 import { readMessage } from './read-message.ts';
@@ -17,7 +19,7 @@ const start = {
   files: { 'notes.txt': 'text' },
 };
 const engine = { labels: { zone: 'a' }, resources: [{ kind: 'gpu', value: 1 }] };
-const view = { lens: 'overview', marks: [{ at: 1, name: 'here' }] };
+const view = { [SAVED_VIEW_KEY]: 'overview', marks: [{ at: 1, name: 'here' }] };
 const post = (path: string, body: unknown, query = {}): PageCall => ({
   call: 'request',
   host,

@@ -8,6 +8,7 @@ import { type EarlierRules, ENGINE_VERSION } from '../../protocol/earlier-rules.
 import type { Micros } from '../../protocol/events.ts';
 import type { Outcome } from '../../protocol/replay.ts';
 import type { FollowedPlace } from '../../protocol/request-story.ts';
+import type { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { SharedScreen } from '../../protocol/worker-messages.ts';
 import type { MemoryFilesData } from '../../shell/os/memory-files.ts';
@@ -42,7 +43,7 @@ export interface SavedSession extends SavedRun, SharedScreen {
   /** The rules of earlier engines that apply until an input of the kind `rules`. */
   earlier?: EarlierRules;
   /** The view that the page showed. */
-  lens?: string;
+  [SAVED_VIEW_KEY]?: string;
   followed?: FollowedPlace;
   /** The shells' files by host. They never depend on the replay. */
   files?: Record<string, MemoryFilesData>;

@@ -1,6 +1,8 @@
 /** Opens a sample of saved work in a worker's session. */
+
 import { expect } from 'vitest';
 import { readLessonFile } from '../../course/format/lesson-formats.ts';
+import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { SessionSource } from '../../protocol/worker-messages.ts';
 import { Disk, Tab } from '../fixtures/worker/fake-tab.ts';
 import { type Call, connect } from './page-calls.ts';
@@ -27,7 +29,7 @@ function connectWithStorage(dump: string): Call {
 export async function openSample(sample: SavedSample): Promise<ClusterFacts> {
   const call = sample.kind === 'storage' ? connectWithStorage(sample.text) : connect();
   const opened = await call({ call: 'open', moment: momentOf(sample) });
-  expect(opened).toMatchObject({ failure: null, lens: sample.facts.lens });
+  expect(opened).toMatchObject({ failure: null, lens: sample.facts[SAVED_VIEW_KEY] });
   const { snapshot } = await call({ call: 'snapshot' });
   const { says: _, ...shown } = sample.shown ?? {};
   expect(shownFacts(snapshot)).toMatchObject(shown);

@@ -3,8 +3,10 @@
  * numbered ones were saved in the page: `saved-v1` by commit 3d917559, `saved-v2` by 81a9ddcf, and the others by the
  * commit in their folder's name.
  */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import type { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { RunResult } from '../../protocol/worker-messages.ts';
 
@@ -82,7 +84,7 @@ export interface SavedSample extends SavedItem {
   /** The buttons to press, by a pattern for their names, or the addresses to visit in turn, and what each leads to. */
   afterwards?: (ShownFacts & ({ press: string } | { address: string }))[];
   facts: ClusterFacts & {
-    lens: string;
+    [SAVED_VIEW_KEY]: string;
     bookmarks: string[];
     branches?: number;
     /** For each branch: its origin and end, its leader, its running tasks and its bookmarks. */

@@ -1,28 +1,30 @@
 /**
- * Reads the URL parameters that choose what the page shows: `?view=raft` (formerly `?lens=`), `?paused`, `?play`,
+ * Reads the URL parameters that choose what the page shows: `?view=raft`, `?paused`, `?play`,
  * `?filter=`, and `?embed=time,terminal`, which lists the parts of a page embedded in a slide or article.
  */
 
 import { useCluster, type ViewId } from '../state/cluster-store.ts';
 import { useFilter } from '../state/filter.ts';
 import { parameterIn } from '../state/requested-session.ts';
+import { VIEW_PARAMETERS, VIEW_TABS_WORDS } from '../state/view-parameters.ts';
 import { viewNamed } from '../state/views.ts';
 import { setPlaying } from './time-control.ts';
 
-/** The optional parts of an embedded page. `lenses` means the view tabs, and `views` is accepted for it. */
-const embeddedParts = ['lenses', 'time', 'terminal', 'inspector'] as const;
+/** The optional parts of an embedded page. `views` means the view tabs. */
+const embeddedParts = ['views', 'time', 'terminal', 'inspector'] as const;
 export type EmbeddedPart = (typeof embeddedParts)[number];
 
 /** Returns null if the page is not embedded. `embed=stage` has no parts, and any other unknown value means `time`. */
 export function embeddedPartsIn(search: string): readonly EmbeddedPart[] | null {
   const wanted = new URLSearchParams(search).get('embed');
   if (wanted === null) return null;
-  const parts = embeddedParts.filter((part) => wanted.replace('views', 'lenses').split(',').includes(part));
+  const words = wanted.split(',').map((word) => (VIEW_TABS_WORDS.includes(word) ? 'views' : word));
+  const parts = embeddedParts.filter((part) => words.includes(part));
   return parts.length > 0 || wanted === 'stage' ? parts : ['time'];
 }
 
 function viewIn(search: string): ViewId | undefined {
-  return viewNamed(parameterIn(search, 'view')) ?? viewNamed(parameterIn(search, 'lens'));
+  return VIEW_PARAMETERS.map((name) => viewNamed(parameterIn(search, name))).find(Boolean);
 }
 
 /** Returns the view of a link that was just followed. It overrides the autosaved view, except after a reload. */

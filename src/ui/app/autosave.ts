@@ -4,6 +4,7 @@
  */
 
 import type { SavedView } from '../../protocol/autosave.ts';
+import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import { exportBookmarks, useBookmarks } from '../actions/bookmarks.ts';
 import { recordOf, useActivity } from '../state/activity/activity.ts';
 import { HOME_CLUSTER_KEY, LAST_CLUSTER_KEY } from '../state/activity/first-record.ts';
@@ -73,7 +74,14 @@ function currentView(): SavedView {
   const { student } = useClusterOwner.getState();
   const record = state.activity.kind === 'talk' ? undefined : recordOf(state);
   const title = record && state.activity.kind !== 'free' ? state.title : undefined;
-  return { title, lens: useCluster.getState().view, marks: exportBookmarks(), student, record, ...state.details };
+  return {
+    title,
+    [SAVED_VIEW_KEY]: useCluster.getState().view,
+    marks: exportBookmarks(),
+    student,
+    record,
+    ...state.details,
+  };
 }
 
 /** Stores the cluster's id, so that a new tab finds it. One that the user has not changed replaces no other id. */

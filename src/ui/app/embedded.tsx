@@ -44,9 +44,9 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
     );
   return (
     <div className="flex h-dvh flex-col overflow-hidden bg-stage">
-      <header className={has('lenses') ? 'flex h-10 flex-none items-center justify-center' : ''}>
+      <header className={has('views') ? 'flex h-10 flex-none items-center justify-center' : ''}>
         <h1 className="sr-only">Swarmscope</h1>
-        {has('lenses') && <ViewTabs />}
+        {has('views') && <ViewTabs />}
       </header>
       <div className="flex min-h-0 flex-1">
         <main className="flex min-w-0 flex-1">

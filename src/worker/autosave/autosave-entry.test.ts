@@ -1,7 +1,9 @@
 /** Stored batches add up to the original inputs, branches included, and damaged entries are rejected. */
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { rulesOfVersion } from '../../protocol/earlier-rules.ts';
+import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import {
@@ -44,7 +46,7 @@ const head = (inputs: number, more: Partial<AutosaveHead> = {}): AutosaveHead =>
   playing: true,
   speed: 1,
   shells: { files: {}, screens: {} },
-  view: { lens: 'raft' },
+  view: { [SAVED_VIEW_KEY]: 'raft' },
   savedAt: 0,
   ...more,
 });
@@ -74,7 +76,7 @@ describe('an autosave entry', () => {
       at: 100,
       executed: 3,
       hash: 'abc',
-      lens: 'raft',
+      [SAVED_VIEW_KEY]: 'raft',
     });
   });
 

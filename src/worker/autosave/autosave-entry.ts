@@ -8,6 +8,7 @@ import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { type AutosaveSummary, NO_WORK, type SavedView, studentOf, type WorkTimes } from '../../protocol/autosave.ts';
 import type { Micros } from '../../protocol/events.ts';
+import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { UserAction } from '../../protocol/undo.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
@@ -126,7 +127,7 @@ export function sessionOf(head: AutosaveHead, batches: readonly AutosaveBatch[])
       outcome,
       branches,
       branch,
-      ...(typeof view?.lens === 'string' && { lens: view.lens }),
+      ...(typeof view?.[SAVED_VIEW_KEY] === 'string' && { [SAVED_VIEW_KEY]: view[SAVED_VIEW_KEY] }),
     }),
   );
 }

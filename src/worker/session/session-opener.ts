@@ -6,6 +6,7 @@
 import { t } from '@lingui/core/macro';
 import { requiredCode } from '../../lib/required-code.ts';
 import { CallError } from '../../protocol/call-error.ts';
+import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
 import type { AnswerOf, AutosaveOutcome, PageCall } from '../../protocol/worker-messages.ts';
 import { countUserInputs } from '../../sandbox/history/ambient-clients.ts';
@@ -93,7 +94,7 @@ async function openShared(context: SessionContext, from: SharedSource): Promise<
     const marks = delayBookmarks(bookmarksOf(moment), opened.delay);
     const { whatIf, compared } = moment;
     const screen = (whatIf || compared) && { screen: { whatIf, compared } };
-    return { failure: null, lens: moment.lens ?? null, hash, marks, ...screen, replay: opened.report };
+    return { failure: null, lens: moment[SAVED_VIEW_KEY] ?? null, hash, marks, ...screen, replay: opened.report };
   } catch (error) {
     if (!(error instanceof InvalidSessionError)) throw error;
     const failed: OpenResult = { failure: error.message, lens: null, hash: '' };
@@ -204,6 +205,6 @@ export async function replayLinkedSide(context: SessionContext, link: string): R
 }
 
 function autosaveResult(autosave: AutosaveOutcome, hash = ''): OpenResult {
-  const lens = autosave.is === 'here' ? (autosave.view.lens ?? null) : null;
+  const lens = autosave.is === 'here' ? (autosave.view[SAVED_VIEW_KEY] ?? null) : null;
   return { failure: null, lens, hash, kept: autosave };
 }

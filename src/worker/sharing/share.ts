@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { requiredCode } from '../../lib/required-code.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { FollowedPlace } from '../../protocol/request-story.ts';
+import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { AnswerOf, PageCall } from '../../protocol/worker-messages.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { withBookmarks } from '../../sandbox/saved/saved-bookmarks.ts';
@@ -33,7 +34,7 @@ export async function share(
   const { at, hash } = saved;
   const whole: SavedSession = {
     ...withBookmarks(saved, marks, travel.branch.id),
-    lens,
+    [SAVED_VIEW_KEY]: lens,
     ...(followed && { followed }),
     ...(whatIf && { whatIf }),
     ...(Object.keys(files).length > 0 && { files }),

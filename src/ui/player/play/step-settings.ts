@@ -39,7 +39,7 @@ export function stepSettingsOf(lesson: Lesson, index: number, start: Snapshot): 
   };
 }
 
-/** A step's view (`lens`) lasts until another step chooses one. */
+/** A step's view lasts until another step chooses one. */
 export function viewOf(lesson: Lesson, index: number): LessonView {
   return lesson.steps.slice(0, index + 1).findLast(({ lens }) => lens)?.lens ?? lesson.lens ?? 'cluster';
 }

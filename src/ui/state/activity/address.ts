@@ -1,10 +1,11 @@
 /** Converts between an activity (such as a lesson at a step) and the query parameters of the page's URL. */
 import { lessonInUrl, packedLessonInUrl, parameterIn, sessionInUrl, sheetInUrl } from '../requested-session.ts';
+import { VIEW_PARAMETERS } from '../view-parameters.ts';
 import type { Activity } from './record.ts';
 
 const ACTIVITY_PARAMETERS = ['step', 'homework', 'sheet', 'talk', 'scene', 'stop', 'compare', 'what-if'];
 /** These parameters describe the cluster that the page opened with. */
-const CLUSTER_PARAMETERS = ['start', 'visitors', 'simulate', 'view', 'lens', 'paused', 'play', 'filter'];
+const CLUSTER_PARAMETERS = ['start', 'visitors', 'simulate', ...VIEW_PARAMETERS, 'paused', 'play', 'filter'];
 
 /** Reads a parameter that counts from 1. */
 function indexIn(search: string, name: string): number | undefined {
