@@ -45,8 +45,6 @@ export type ServiceSpec = Service['Spec'];
 
 /** Exactly one field is set. */
 export type ServiceMode = ServiceSpec['Mode'];
-export type FailureAction = NonNullable<UpdateConfig['FailureAction']>;
-export type UpdateOrder = UpdateConfig['Order'];
 
 /** The settings of an update or a rollback. */
 export type UpdateConfig = NonNullable<ServiceSpec['UpdateConfig']>;

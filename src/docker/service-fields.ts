@@ -131,7 +131,7 @@ function rolloutFields(
 }
 
 /** The rows, by group and by the field's name in the API. Below `deploy`, `docker stack config` keeps their order. */
-export const SERVICE_FIELDS = {
+const SERVICE_FIELDS = {
   container: {
     Hostname: {
       flag: 'hostname',
