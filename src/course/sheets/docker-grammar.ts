@@ -180,7 +180,7 @@ service remove|1||
 service rm|1||
 service rollback|1|1|--detach -d --quiet -q
 service scale|1||
-service update|1|1|--detach -d --quiet -q --with-registry-auth --no-resolve-image --no-healthcheck --tty -t --read-only --init --rollback --force
+service update|1|1|--detach -d --quiet -q --with-registry-auth --no-resolve-image --no-healthcheck --read-only --tty -t --init --rollback --force
 stack config|0|0|--skip-interpolation
 stack deploy|1|1|--detach -d --prune --quiet -q --with-registry-auth
 stack down|1||
