@@ -18,14 +18,14 @@ test('the forms and buttons address a node of the swarm', async ({ swarm, page }
   await expect(page.getByRole('list', { name: 'Responses by container' })).toHaveText(/^web\.1\d+$/);
 });
 
-test("the laptop's hint stays inside its card", async ({ swarm }) => {
+test("the laptop's hint stays inside its card, and leaves with the first machine", async ({ swarm }) => {
   await swarm.open('?start=laptop&paused');
-  await swarm.run('laptop', 'for name in m1 m2 m3; do docker-machine create $name; done');
-  await expect(swarm.card('m3')).toBeVisible();
   const hint = swarm.card('laptop').getByText('to make machines for a swarm');
   const overflow = await hint.evaluate((one) => [
     one.scrollWidth - one.clientWidth,
     one.scrollHeight - one.clientHeight,
   ]);
   expect(overflow).toEqual([0, 0]);
+  await swarm.run('laptop', 'docker-machine create m1');
+  await expect(hint).toBeHidden();
 });

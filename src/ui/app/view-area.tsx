@@ -133,7 +133,7 @@ function CaptionAndView({ isWall = false, hasTools = false, toolbar }: ViewAreaP
         )}
       </ErrorBoundary>
       {isProjected && (toolbar || hasServices) && (
-        <div className="relative h-8 flex-none">
+        <div className="relative mb-1 h-8 flex-none">
           <Suspense fallback={null}>{hasServices && <ServiceChips />}</Suspense>
           {toolbar}
         </div>

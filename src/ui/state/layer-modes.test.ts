@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_MODES, parseLayerModes, shownLayers, urlWithLayers } from './layer-modes.ts';
+import { DEFAULT_MODES, focusWithin, parseLayerModes, shownLayers, urlWithLayers } from './layer-modes.ts';
 
 const { page, projector } = DEFAULT_MODES;
 const inputs = { topical: [], scripted: null, hidden: [], drawings: {}, isFollowing: false };
@@ -18,6 +18,15 @@ test.each([
   ['a followed request has its networks', { modes: { ...projector, networks: 'off' }, isFollowing: true }, 'networks'],
 ])('%s', (_, situation, expected) => {
   expect(shownLayers({ ...inputs, ...situation }).join(' ')).toBe(expected);
+});
+
+test("only a layer that the caption alone has brought is narrowed to the caption's subject", () => {
+  const topicalFocus = { networks: ['backend'], managers: 'raft' };
+  const focusIn = (situation) => focusWithin({ ...inputs, modes: projector, topicalFocus, ...situation });
+  expect(focusIn({})).toEqual(topicalFocus);
+  expect(focusIn({ modes: { ...projector, networks: 'on' } })).toEqual({ managers: 'raft' });
+  expect(focusIn({ drawings: { leader: '' } })).toEqual({ networks: ['backend'] });
+  for (const other of [{ modes: page }, { scripted: [] }, { isFollowing: true }]) expect(focusIn(other)).toEqual({});
 });
 
 test('a link keeps the switches and its other parameters', () => {

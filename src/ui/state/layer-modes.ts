@@ -8,6 +8,7 @@ import {
   type RequestedDrawings,
   SWITCHED_LAYERS,
 } from '../../course/format/page-parts.ts';
+import type { LayerFocus } from './layer-focus.ts';
 
 /** In the order in which a switch goes through them. */
 export const LAYER_MODES = ['auto', 'on', 'off'] as const;
@@ -29,6 +30,7 @@ export interface LayerInputs {
   modes: LayerModes;
   /** The layers that the caption is about. */
   topical: readonly Layer[];
+  topicalFocus: LayerFocus;
   /** The layers of a scene's step, which take the place of the caption's. */
   scripted: readonly Layer[] | null;
   /** What a lesson or a scene hides. */
@@ -37,11 +39,23 @@ export interface LayerInputs {
   isFollowing: boolean;
 }
 
+const hasDrawingOn = (layer: Layer, drawings: RequestedDrawings): boolean =>
+  DRAWINGS.some(
+    (name) => drawings[name] !== undefined && DRAWING_LAYERS[name].some((part) => part === PART_OF_LAYER[layer]),
+  );
+
+/** Returns the caption's focus for the layers that are shown only because of the caption. */
+export function focusWithin({ modes, topicalFocus, scripted, drawings, isFollowing }: LayerInputs): LayerFocus {
+  const applies = (layer: Layer): boolean =>
+    modes[layer] === 'auto' && !scripted && !isFollowing && !hasDrawingOn(layer, drawings);
+  const { networks, managers } = topicalFocus;
+  return { ...(networks && applies('networks') && { networks }), ...(managers && applies('managers') && { managers }) };
+}
+
 export function shownLayers({ modes, topical, scripted, hidden, drawings, isFollowing }: LayerInputs): Layer[] {
-  const drawnParts = DRAWINGS.flatMap((name) => (drawings[name] === undefined ? [] : DRAWING_LAYERS[name]));
   // Whoever opens a drawing wants to see it, whatever its layer's switch says.
   const isDrawnOn = (layer: Layer): boolean =>
-    !scripted && (layer === 'managers' || layer === 'networks') && drawnParts.includes(PART_OF_LAYER[layer]);
+    !scripted && (layer === 'managers' || layer === 'networks') && hasDrawingOn(layer, drawings);
   const isWanted = (layer: Layer): boolean =>
     modes[layer] === 'auto' ? (scripted ?? topical).includes(layer) : modes[layer] === 'on';
   return SWITCHED_LAYERS.filter(

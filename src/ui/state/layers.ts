@@ -12,8 +12,10 @@ import { useComparison } from './comparison.ts';
 import { useDrawings } from './drawings.ts';
 import { isFollowing } from './followed.ts';
 import { useHiddenParts } from './hidden-parts.ts';
+import type { LayerFocus } from './layer-focus.ts';
 import {
   DEFAULT_MODES,
+  focusWithin,
   LAYER_MODES,
   type LayerInputs,
   type LayerModes,
@@ -27,7 +29,7 @@ import { parameterIn } from './requested-session.ts';
 
 type Screen = keyof typeof DEFAULT_MODES;
 
-interface LayerState extends Pick<LayerInputs, 'modes' | 'topical' | 'scripted'> {
+interface LayerState extends Pick<LayerInputs, 'modes' | 'topical' | 'topicalFocus' | 'scripted'> {
   /** The picture is laid out for a projector: in Presentation mode, and in an embedded scene. */
   isProjected: boolean;
   /** The switches that the user or a link has set. */
@@ -35,6 +37,8 @@ interface LayerState extends Pick<LayerInputs, 'modes' | 'topical' | 'scripted'>
   /** False where the switches do not apply. A lesson decides itself, and compared sides must look alike. */
   canSwitch: boolean;
   shown: readonly Layer[];
+  /** The part of them that is shown. */
+  focus: LayerFocus;
 }
 
 export const useLayers = create<LayerState>()(() => ({
@@ -43,8 +47,10 @@ export const useLayers = create<LayerState>()(() => ({
   canSwitch: true,
   modes: DEFAULT_MODES.page,
   topical: [],
+  topicalFocus: {},
   scripted: null,
   shown: USUAL_LAYERS,
+  focus: {},
 }));
 
 export const useLayer = (layer: Layer): boolean => useLayers(({ shown }) => shown.includes(layer));
@@ -55,21 +61,24 @@ const keptIfEqual = <Value>(before: Value, value: Value): Value => (shallow(befo
 
 function update(change: Partial<LayerState> = {}): void {
   const before = useLayers.getState();
-  const { choices, topical, scripted } = { ...before, ...change };
+  const { choices, topical, topicalFocus, scripted } = { ...before, ...change };
   const isComparing = useComparison.getState().active !== null;
   const isProjected = useProjectedTerminal.getState().isShown && !isComparing;
   const canSwitch = !isComparing && !['lesson', 'homework'].includes(useActivity.getState().activity.kind);
   const screen = screenOf({ isProjected });
   const modes = keptIfEqual(before.modes, { ...DEFAULT_MODES[screen], ...(canSwitch && choices[screen]) });
-  const shown = shownLayers({
+  const inputs: LayerInputs = {
     modes,
     topical,
+    topicalFocus,
     scripted,
     hidden: useHiddenParts.getState().hidden,
     drawings: useDrawings.getState(),
     isFollowing: isFollowing(useCluster.getState()),
-  });
-  const state = { isProjected, choices, canSwitch, modes, topical, scripted, shown: keptIfEqual(before.shown, shown) };
+  };
+  const shown = keptIfEqual(before.shown, shownLayers(inputs));
+  const focus = keptIfEqual(before.focus, focusWithin(inputs));
+  const state = { isProjected, choices, canSwitch, modes, topical, topicalFocus, scripted, shown, focus };
   if (!shallow(before, state)) useLayers.setState(state);
 }
 
@@ -98,7 +107,8 @@ export function switchLayer(layer: Layer): void {
   if (usesBrowserHistory()) history.replaceState(history.state, '', withLayerChoices(location.href));
 }
 
-export const noteTopicalLayers = (topical: readonly Layer[]): void => update({ topical });
+export const noteTopicalLayers = (topical: readonly Layer[], topicalFocus: LayerFocus): void =>
+  update({ topical, topicalFocus });
 
 export const scriptLayers = (scripted: readonly Layer[] | null): void =>
   update({ scripted: keptIfEqual(useLayers.getState().scripted, scripted) });

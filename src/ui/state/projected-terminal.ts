@@ -1,5 +1,6 @@
 /** The state of the large terminal that is shown in presentation mode and in an embedded scene (a scripted demo). */
 import { create } from 'zustand';
+import { shallow } from 'zustand/shallow';
 
 interface ProjectedTerminalState {
   /** The page's terminal is the projected one. */
@@ -12,7 +13,8 @@ interface ProjectedTerminalState {
   proof: string | null;
   /** The height of the rows that are shown, in pixels. */
   height: number;
-  /** The lines of output below them that are left out. */
+  /** The lines of output above and below them that are left out. */
+  earlier: number;
   more: number;
 }
 
@@ -22,6 +24,7 @@ export const useProjectedTerminal = create<ProjectedTerminalState>()(() => ({
   stepHosts: null,
   proof: null,
   height: 0,
+  earlier: 0,
   more: 0,
 }));
 
@@ -35,9 +38,9 @@ export function projectStep(stepHosts: readonly string[] | null, proof: string |
   useProjectedTerminal.setState({ stepHosts, proof });
 }
 
-export function noteProjectedRows(height: number, more: number): void {
-  const before = useProjectedTerminal.getState();
-  if (height !== before.height || more !== before.more) useProjectedTerminal.setState({ height, more });
+export function noteProjectedRows(rows: Pick<ProjectedTerminalState, 'height' | 'earlier' | 'more'>): void {
+  const { height, earlier, more } = useProjectedTerminal.getState();
+  if (!shallow(rows, { height, earlier, more })) useProjectedTerminal.setState(rows);
 }
 
 export const openPrompt = (): void => useProjectedTerminal.setState({ isTyping: true });

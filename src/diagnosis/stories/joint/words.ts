@@ -41,6 +41,8 @@ export function stepText(phase: StoryPhase, text: CaptionText): string {
       return phase.seconds === null ? text.rest : text.lead;
     case 'unknown-nodes':
       return phase.isForced ? text.rest : text.lead;
+    case 'updating':
+      return phase.unplaced ? text.rest : text.lead;
     case 'healed':
     case 'task-failed':
     case 'quorum-lost':

@@ -1,12 +1,13 @@
 /** Finds the layers of the Overview that the caption is about. Those that are automatic then appear. */
 import { useLayoutEffect } from 'react';
-import { useShallow } from 'zustand/react/shallow';
 import { type Layer, SWITCHED_LAYERS } from '../../../course/format/page-parts.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { currentOf, type StoryStep, type StoryView } from '../../../protocol/story.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import type { LayerFocus } from '../../state/layer-focus.ts';
 import { noteTopicalLayers, useLayers } from '../../state/layers.ts';
+import { focusOfStory, networksOfStory } from './caption-focus.ts';
 import type { Caption } from './caption-text.ts';
 
 type Told = Pick<Caption, 'topic' | 'story' | 'told' | 'lead'>;
@@ -64,16 +65,17 @@ const LAYER_OF_PORT = { management: 'managers', gossip: 'gossip', published: 'ne
 const layerOfFinding = (finding: Finding): Layer | undefined =>
   finding.code === 'port-blocked' ? LAYER_OF_PORT[finding.figures.carries] : LAYER_OF_FINDING[finding.code];
 
-export function layersOfCaption(caption: Told, snapshot: Snapshot): Layer[] {
+export function layersOfCaption(caption: Told, snapshot: Snapshot): [Layer[], LayerFocus] {
   const { topic, told } = caption;
   const { findings = [] } = snapshot;
   const story = caption.story && (topic === 'story' || caption.story.phase.is !== 'recap') ? caption.story : null;
   const toldLayers = findings.filter(({ id }) => told.includes(id)).map(layerOfFinding);
+  const hasLasting = findings.some(({ code }) => LASTING.includes(code));
   const layers: (Layer | undefined | false)[] = [
     'services',
     // One thing is prominent at a time, so a story's side effects bring no wires.
     ...toldLayers.filter((layer) => topic === 'finding' || layer === 'volumes'),
-    findings.some(({ code }) => LASTING.includes(code)) && 'managers',
+    hasLasting && 'managers',
     (topic === 'request' || topic === 'followed-request') && 'networks',
     // A request that is lost on its way to a node shows that a load balancer has not heard the news.
     topic === 'request' && snapshot.network?.requests?.findLast(({ kind }) => kind === 'typed')?.lostTowards
@@ -82,23 +84,23 @@ export function layersOfCaption(caption: Told, snapshot: Snapshot): Layer[] {
     ...(story ? layersOfStory(story, snapshot) : []),
     isAboutVolumes(caption.lead, story, snapshot) && 'volumes',
   ];
-  return SWITCHED_LAYERS.filter((layer) => layers.includes(layer));
+  const focus = story && topic === 'story' ? focusOfStory(story, snapshot) : {};
+  // Without a leader there are no sessions, and a partition cuts both kinds of link.
+  if (hasLasting) focus.managers = findings.some(({ code }) => code === 'partition') ? undefined : 'raft';
+  // A request from a host passes only the routing mesh.
+  if (topic === 'request' && snapshot.typedRequest?.caller === null)
+    focus.networks = snapshot.networks?.filter(({ ingress }) => ingress).map(({ name }) => name);
+  return [SWITCHED_LAYERS.filter((layer) => layers.includes(layer)), focus];
 }
 
-function layersOfStory(story: StoryView, { services, machines }: Snapshot): Layer[] {
+function layersOfStory(story: StoryView, snapshot: Snapshot): Layer[] {
   const { phase, steps, step } = currentOf(story);
   if (phase.is === 'still-serving') return ['clients'];
   if (phase.is !== 'recap') {
-    const hasGroup = machines.filter(({ role }) => role !== null).length > 1;
+    const hasGroup = snapshot.machines.filter(({ role }) => role !== null).length > 1;
     return hasGroup && !STEPS_ON_NODES.includes(steps[step]!) ? ['managers'] : [];
   }
-  const { outcome } = phase;
-  const created = outcome.is === 'service' ? outcome.services.filter(({ from }) => from === null) : [];
-  const isWired = services.some(
-    ({ name, networks = [] }) => networks.length > 0 && created.some((one) => one.name === name),
-  );
-  const hasNewNetwork = outcome.is === 'accepted' && outcome.changes.some(({ object }) => object === 'network');
-  return isWired || hasNewNetwork ? ['networks'] : [];
+  return networksOfStory(story, snapshot).length > 0 ? ['networks'] : [];
 }
 
 /** Returns true if the headline names a service that has a volume, or the story is about a node that holds one. */
@@ -120,8 +122,9 @@ function isAboutVolumes(headline: string, story: StoryView | null, { services, m
 /** Publishes the caption's layers. It does nothing while no layer is automatic. */
 export function usePublishedLayers(caption: Told): void {
   const isWanted = useLayers(({ modes }) => Object.values(modes).includes('auto'));
-  const layers = useCluster(
-    useShallow(({ snapshot }) => (isWanted && snapshot ? layersOfCaption(caption, snapshot) : [])),
+  // As text, the result stays equal from one snapshot to the next.
+  const json = useCluster(({ snapshot }) =>
+    JSON.stringify(isWanted && snapshot ? layersOfCaption(caption, snapshot) : [[], {}]),
   );
-  useLayoutEffect(() => noteTopicalLayers(layers), [layers]);
+  useLayoutEffect(() => noteTopicalLayers(...(JSON.parse(json) as ReturnType<typeof layersOfCaption>)), [json]);
 }

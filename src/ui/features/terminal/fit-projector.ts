@@ -16,7 +16,7 @@ import { shownRows } from './shown-rows.ts';
 import { heightForTerminal } from './spare-height.ts';
 import { pinLastCommand } from './watch-commands.ts';
 
-/** The top of a longer listing scrolls out of the xterm's screen, and then its end is shown. */
+/** The xterm's own height. For the top of a longer listing, it is scrolled. */
 const SCREEN_ROWS = 48;
 /** The font shrinks to these shares of the chosen size at most: for a wide table, which then scrolls, and a long one. */
 const MIN_FONT_SCALE = { wide: 0.65, long: 0.8 } as const;
@@ -45,7 +45,7 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
     // A program that has the whole screen, such as `watch`, is shown from its top like a table.
     let end = terminal.rows;
     while (end > 1 && !active.getLine(end - 1)?.translateToString(true)) end--;
-    return { ...output, start: 0, end, promptEnd: end, hasInput: false, isProgress: false, tableColumns: 1 };
+    return { command: null, start: 0, gist: 0, end, promptEnd: end, hasInput: false, kind: 'other', tableColumns: 1 };
   };
 
   /** Trying sizes is slow, so it is repeated only when one of its inputs has changed. */
@@ -83,18 +83,20 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
     if (element.offsetParent === null) return;
     const { isTyping, stepHosts } = useProjectedTerminal.getState();
     const output = readOutput();
-    // A table is worth more than wires, and so is what a scene refers to. The page that `curl` prints is not.
+    // A table is worth more than wires and the tasks' names, and so is what a scene refers to. The page that `curl` prints is not.
     const height = heightForTerminal(element.parentElement!, output.tableColumns === 0 && stepHosts === null);
     fitFontSize(output, height);
     const rowHeight = screen.offsetHeight / terminal.rows;
-    const { first, count, more } = shownRows(readOutput(), {
+    const { first, count, earlier, more } = shownRows(readOutput(), {
       most: Math.max(2, Math.floor(height / rowHeight)),
       isLowered: loweringsAtLastCommand !== useDock.getState().lowerings,
       isScripted: stepHosts !== null && !isTyping,
     });
     element.style.height = `${Math.round(count * rowHeight)}px`;
-    element.scrollTop = first * rowHeight;
-    noteProjectedRows(Math.round((count + Math.sign(more)) * rowHeight), more);
+    element.style.marginTop = earlier > 0 ? `${Math.round(rowHeight)}px` : '';
+    terminal.scrollToLine(terminal.buffer.active.baseY + Math.min(0, first));
+    element.scrollTop = Math.max(0, first) * rowHeight;
+    noteProjectedRows({ height: Math.round((count + Math.sign(earlier + more)) * rowHeight), earlier, more });
   };
 
   const fitSoon = throttled<unknown>(fit, REFIT_MS);

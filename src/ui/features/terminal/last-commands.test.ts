@@ -15,9 +15,14 @@ async function screen(lines, { known = [], count = 1, widenedTo = 40 } = {}) {
   const { active } = terminal.buffer;
   const output = lastOutput(active, count, known);
   const shown = (limits) => {
-    const { first, count, more } = shownRows(output, { most: 20, isLowered: false, isScripted: false, ...limits });
+    const { first, count, earlier, more } = shownRows(output, {
+      most: 20,
+      isLowered: false,
+      isScripted: false,
+      ...limits,
+    });
     const rows = numbered(count, (row) => active.getLine(active.baseY + first + row - 1).translateToString(true));
-    return more > 0 ? [...rows, more] : rows;
+    return [earlier, ...rows, more].filter((row) => row !== 0);
   };
   return { ...output, shown };
 }
@@ -46,7 +51,7 @@ describe('the latest command', () => {
   });
 
   test('is unknown behind very long output, and absent on a cleared screen', async () => {
-    expect((await screen([`${PROMPT}seq 300`, ...numbered(300, String), PROMPT])).command).toBeUndefined();
+    expect((await screen([`${PROMPT}seq 400`, ...numbered(400, String), PROMPT])).command).toBeUndefined();
     expect((await screen([PROMPT])).command).toBeNull();
   });
 });
@@ -56,16 +61,30 @@ describe('a projector shows', () => {
     const { shown } = await screen([`${PROMPT}docker service ps web`, ...TABLE, PROMPT]);
     expect(shown()).toEqual([...TABLE, PROMPT]);
     expect(shown({ most: 5 })).toEqual([...TABLE.slice(0, 4), 6]);
-    expect(shown({ isLowered: true })).toEqual([...TABLE.slice(-3), PROMPT]);
+    expect(shown({ isLowered: true })).toEqual([8, ...TABLE.slice(-2), PROMPT]);
     const typing = await screen([`${PROMPT}docker service ps web`, ...TABLE, `${PROMPT}d`]);
     expect(typing.shown({ most: 5 })).toEqual([...TABLE.slice(-4), `${PROMPT}d`]);
   });
 
   test('the top of a progress display while it runs, and then its end', async () => {
-    const running = await screen([`${PROMPT}docker service scale`, ...PROGRESS, '']);
+    const running = await screen([`${PROMPT}docker service scale`, 'web scaled to 9', ...PROGRESS, '']);
     expect(running.shown()).toEqual([...PROGRESS.slice(0, 3), 7]);
     const done = await screen([`${PROMPT}docker service scale`, ...PROGRESS, 'converged', PROMPT]);
     expect(done.shown()).toEqual([...PROGRESS.slice(-2), 'converged', PROMPT]);
+  });
+
+  test('the top of a document, even if that has scrolled out, and the end of a log', async () => {
+    const lines = numbered(50, (row) => `line ${row}`);
+    const shownOf = async (command) => (await screen([PROMPT + command, ...lines, PROMPT])).shown({ most: 6 });
+    expect(await shownOf('docker inspect web')).toEqual([...lines.slice(0, 5), 45]);
+    expect(await shownOf('docker logs web')).toEqual([46, ...lines.slice(-4), PROMPT]);
+    expect(await shownOf('docker build .')).toEqual([48, ...lines.slice(-2), PROMPT]);
+  });
+
+  test('what a container has printed, without the pull before it', async () => {
+    const pull = ['latest: Pulling from hello', ...numbered(4, (layer) => `${layer}: Pull complete`)];
+    const rest = ['Status: Downloaded newer image', ...numbered(5, (row) => `Hello ${row}`), PROMPT];
+    expect((await screen([`${PROMPT}docker run hello`, ...pull, ...rest])).shown()).toEqual(rest);
   });
 
   test("all commands of a scene's step, without a prompt", async () => {

@@ -6,8 +6,14 @@ import { TableWidth } from './table-width.ts';
 const PROMPT = /^[\w-]+@([\w.-]+):[~/][^$]*\$(?: |$)/;
 /** Matches a line of a display that Docker or Compose redraws in place. */
 const PROGRESS = /^(overall progress|job progress|\[\+\] )/;
+/** Matches a command whose output is a report of its work, of which only the end is news. */
+const REPORTING = /^(sudo )?(docker (image )?(build|pull|push)|docker-machine create) /;
+/** Matches the last line of a pull, such as the one with which `docker run` begins. */
+const PULLED = /^Status: (Downloaded|Image is up)/;
+/** Matches a command that prints a document, which is read from its top. */
+const DOCUMENT = /^(sudo )?(cat|curl|docker (\S+ )?(inspect|info|version|help))( |$)| --help$/;
 /** Longer output fills any screen, so its beginning does not matter. */
-const MAX_LINES = 200;
+const MAX_LINES = 300;
 
 /** Rows count from the top of the scrollback. */
 interface Line {
@@ -33,7 +39,10 @@ export interface LastOutput {
   promptEnd: number;
   /** The next command has been begun. */
   hasInput: boolean;
-  isProgress: boolean;
+  /** A `progress` display is redrawn in place, and a `report` goes on at its end. A `document` has a beginning. */
+  kind: 'progress' | 'report' | 'document' | 'other';
+  /** The row from which the output is worth reading: after a pull, or the id above a progress display. */
+  gist: number;
   /** The width of the widest table, or 0. */
   tableColumns: number;
 }
@@ -54,6 +63,7 @@ export function lastOutput(buffer: IBuffer, count: number, known: readonly strin
   const table = new TableWidth();
   for (const { text } of output) table.read(`${text}\n`);
   const end = Math.max(start, isAtPrompt || lastLine.text === '' ? lastLine.row : last + 1);
+  const progress = output.find(({ text }) => PROGRESS.test(text));
   const isLost = count > 0 && lines[0]!.row > 0;
   return {
     command: first ? { host: first.host, text: first.text, row: first.row - baseY } : isLost ? undefined : null,
@@ -61,9 +71,16 @@ export function lastOutput(buffer: IBuffer, count: number, known: readonly strin
     end: end - baseY,
     promptEnd: (isAtPrompt ? last + 1 : end) - baseY,
     hasInput: isAtPrompt && lastLine.text.replace(PROMPT, '').trim() !== '',
-    isProgress: output.some(({ text }) => PROGRESS.test(text)),
+    kind: kindOf(first?.text ?? '', progress !== undefined),
+    gist: ((progress ?? output.findLast(({ text }) => PULLED.test(text)))?.row ?? start) - baseY,
     tableColumns: table.columns,
   };
+}
+
+function kindOf(command: string, hasProgress: boolean): LastOutput['kind'] {
+  if (hasProgress) return 'progress';
+  if (DOCUMENT.test(command) && !/[|;&]/.test(command)) return 'document';
+  return REPORTING.test(command) ? 'report' : 'other';
 }
 
 /** Returns the command that begins on this line, joined with the lines that continue it after a backslash. */

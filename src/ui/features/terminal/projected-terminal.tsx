@@ -27,7 +27,7 @@ import { TerminalContent, useOtherTab } from './terminal-panel.tsx';
 const ROW_EMS = 1.4;
 
 export function ProjectedTerminal(): JSX.Element {
-  const { isTyping, stepHosts, height, more } = useProjectedTerminal();
+  const { isTyping, stepHosts, height, earlier, more } = useProjectedTerminal();
   const host = useTerminalHost();
   const pinned = usePinnedCommand(host);
   const editor = useEditorOf(host);
@@ -83,13 +83,15 @@ export function ProjectedTerminal(): JSX.Element {
         style={{ height: isAway ? 0 : rowsHeight }}
       >
         <TerminalContent host={host} className="h-full" />
-        {more > 0 && !isCovered && (
+        {earlier + more > 0 && !isCovered && (
           <p
             data-theme="dark"
-            className="absolute left-4 -translate-y-full font-mono text-[0.85em] leading-[1.3] text-t3"
-            style={{ top: height + fontSize / 4 }}
+            className={`absolute left-4 font-mono text-[0.85em] leading-[1.3] text-t3 ${more > 0 ? '-translate-y-full' : ''}`}
+            style={{ top: (more > 0 ? height : 0) + fontSize / 4 }}
           >
-            {plural(more, { one: '# more line', other: '# more lines' })}
+            {more > 0
+              ? plural(more, { one: '# more line', other: '# more lines' })
+              : plural(earlier, { one: '# earlier line', other: '# earlier lines' })}
           </p>
         )}
       </div>

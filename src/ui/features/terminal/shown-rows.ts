@@ -16,19 +16,26 @@ export interface RowLimits {
 export interface ShownRows {
   first: number;
   count: number;
-  /** The rows of output below these. A note on them takes one row. */
+  /** The rows of output above and below these. A note on them takes one row. */
+  earlier: number;
   more: number;
 }
 
 export function shownRows(output: LastOutput, { most, isLowered, isScripted }: RowLimits): ShownRows {
-  const { start, end, promptEnd, hasInput, isProgress, tableColumns } = output;
+  const { start, end, promptEnd, hasInput, kind, tableColumns } = output;
   const isRunning = promptEnd === end;
-  const isCut = isProgress ? isRunning || !isScripted : isLowered && !isScripted;
+  const isCut = kind === 'progress' ? isRunning || !isScripted : (isLowered || kind === 'report') && !isScripted;
   const limit = isCut ? Math.min(most, RESTING_ROWS) : most;
   const last = isScripted ? end : promptEnd;
-  // The top of a table or of a progress display says what the rest is. Other output has its news at the end.
-  const keepsTop = start >= 0 && !hasInput && (isProgress ? isRunning : tableColumns > 0 && !isLowered);
-  if (keepsTop && end - start > limit) return { first: start, count: limit - 1, more: end - start - limit + 1 };
-  const first = keepsTop ? start : Math.max(0, start, last - limit);
-  return { first, count: Math.max(0, Math.min(limit, last - first)), more: 0 };
+  const top = last - start <= RESTING_ROWS || (isScripted && !isCut) ? start : output.gist;
+  // The top of a table, a document or a progress display says what the rest is. Other output has its news at the end.
+  const hasHead = kind === 'progress' ? isRunning : (tableColumns > 0 || kind === 'document') && !isLowered;
+  if (hasHead && !hasInput && output.command !== undefined) {
+    if (end - top > limit) return { first: top, count: limit - 1, earlier: 0, more: end - top - limit + 1 };
+    return { first: top, count: Math.min(limit, last - top), earlier: 0, more: 0 };
+  }
+  // A progress display ends with its result, and a line that is being typed needs its rows.
+  const hasNote = last - top > limit && limit > 2 && kind !== 'progress' && !hasInput;
+  const first = Math.max(top, last - limit + Number(hasNote));
+  return { first, count: Math.max(0, last - first), earlier: hasNote ? first - start : 0, more: 0 };
 }

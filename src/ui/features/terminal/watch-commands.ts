@@ -38,7 +38,8 @@ export function pinLastCommand(terminal: Terminal, host: string, firstShownRow: 
   const { command, promptEnd } = output;
   if (latest && count > 0 && machineNamed(useCluster.getState().snapshot, latest.host)?.power === false) {
     pinCommand(host, { ...latest, isOutOfSight: true });
-    return { ...output, start: promptEnd - ROWS_AFTER_MOVE, isProgress: false, tableColumns: 0 };
+    const start = promptEnd - ROWS_AFTER_MOVE;
+    return { ...output, start, gist: start, kind: 'other', tableColumns: 0 };
   }
   const entered = command === undefined ? recent.findLast((one) => one.host === host) : command;
   const isOutOfSight = !command || command.row < firstShownRow || terminal.buffer.active.type === 'alternate';

@@ -68,14 +68,14 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   terminal.onData((data) => sendTyped(host, data));
   terminal.onResize(({ cols, rows }) => resizeTerminal(host, cols, rows));
   linkNames(terminal, host, watchHover(terminal, element));
-  const stops = [...startMarking(terminal, host), followOutput(terminal, element, host)];
+  const stops = [...startMarking(terminal, host)];
   // xterm takes the focus on a mouse event, which not every browser sends for a tap.
   element.addEventListener('click', () => terminal.focus());
   acceptDroppedFiles(element, host);
   const rows = isProjected ? null : reportOutputRows(terminal, host);
   const sizing = (isProjected ? fitProjector : fitTables)(terminal, element, host);
   stops.push(sizing.stop, useTerminalTextSize.subscribe(sizing.fit));
-  if (!isProjected) stops.push(pinWhenScrolledOut(terminal, host));
+  if (!isProjected) stops.push(followOutput(terminal, element, host), pinWhenScrolledOut(terminal, host));
   sizing.fit();
   const detach = attachSink(host, { write: sizing.write, markCommand: rows?.markCommand });
   let stopReaderMode: (() => void) | null = null;

@@ -102,7 +102,7 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
         node && isCountdownIdle(node, snapshot) ? { ...node, silence: undefined } : node,
         snapshot,
       ),
-      ...(role.tone === 'laptop' && !snapshot.quorum ? [laptopNote()] : []),
+      ...(role.tone === 'laptop' && snapshot.machines.length === 1 ? [laptopNote()] : []),
       ...(machine.power && condition ? [conditionNote(condition)] : []),
       ...(machine.power ? faultNotes(machine) : []),
       ...labelNotes(node).map(ofKind('plate')),

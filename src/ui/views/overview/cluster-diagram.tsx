@@ -77,7 +77,7 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
       {hasManagers && <RaftBand layout={layout} />}
       <Islands layout={layout} titles={labelsOf(labels, 'island')} restore={labelsOf(labels, 'restore')[0]} />
       <ZoneFrames layout={layout} measure={measure} canKill={canKill} />
-      {!model.raft && !model.following && !hasLesson && !model.isProjected && hasShells && (
+      {!model.raft && !model.only && !model.following && !hasLesson && !model.isProjected && hasShells && (
         <NoSwarmHint layout={layout} />
       )}
       {canKill && !model.following && <CutTargets layout={layout} />}

@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../state/geometry.ts';
-import { firstThatFits, fitOrTruncate, type Ruler, rulerOf } from '../canvas/fit-text.ts';
+import { firstThatFits, fitOrTruncate, rulerOf } from '../canvas/fit-text.ts';
 import type { Measure } from '../canvas/geometry.ts';
 import type { StatusLine } from '../canvas/node-line.ts';
 import type { NodeStatus } from '../canvas/node-status.ts';
@@ -83,19 +83,23 @@ export function cardHeads(
       firstThatFits(line.wordings, headBoxes.status.w, statusRuler) ??
       (line.tone === 'plain' ? '' : fitOrTruncate(line.wordings, headBoxes.status.w, statusRuler, 'start')),
   }));
-  return isProjected && form === 'wide' ? heads.map((head) => projectedHead(head, size, statusRuler)) : heads;
+  return isProjected && form === 'wide' ? heads.map((head) => projectedHead(head, size, measure)) : heads;
 }
 
 /** Gives height to the tasks: the power button sits on the edge, and a short status stands beside the name. */
-function projectedHead(head: CardHead, { w }: Size, ruler: Ruler): CardHead {
-  const { name, status, power, body, statusText, lines } = head;
+function projectedHead(head: CardHead, { w }: Size, measure: Measure): CardHead {
+  const { status, power, body, statusText, lines, type } = head;
+  const ruler = rulerOf(measure, SMALL_FONT_SIZE, 600);
+  const name = { ...head.name, w: Math.max(MIN_TARGET_SIZE, Math.ceil(measure(lines[0]!, type, 700))) };
   const onEdge = { ...power, y: -MIN_TARGET_SIZE / 2, h: MIN_TARGET_SIZE };
   const x = name.x + name.w + 6;
   // In a column that is too narrow for some role, all roles stand below the names.
-  if (lines.length > 1 || x + Math.max(ruler(statusText), ruler(t`Manager`)) > w - 4) return { ...head, power: onEdge };
+  const end = Math.max(x + ruler(statusText), name.x + head.name.w + 6 + ruler(t`Manager`));
+  if (lines.length > 1 || end > w - 4) return { ...head, power: onEdge };
   const saved = LINE_HEIGHT + 1;
   return {
     ...head,
+    name,
     power: onEdge,
     status: { ...status, x, y: name.y + 5, w: w - x - 2 },
     body: { ...body, y: body.y - saved, h: body.h + saved },

@@ -4,6 +4,7 @@ import { Check, X } from 'lucide-react';
 import type { JSX } from 'react';
 import type { ProbeResult } from '../../../protocol/snapshot.ts';
 import { useDrawings } from '../../state/drawings.ts';
+import { useIsProjected } from '../../state/layers.ts';
 
 export function probesText(probes: readonly ProbeResult[]): string {
   const resultTexts = { passed: t`succeeded`, failed: t`failed`, ignored: t`failed in the start period` };
@@ -14,7 +15,10 @@ export function probesText(probes: readonly ProbeResult[]): string {
 /** Without room, the marks shrink to a bar along the tile's right edge. */
 export function Probes({ probes, hasRoom }: { probes: readonly ProbeResult[]; hasRoom: boolean }): JSX.Element | null {
   const isRequested = useDrawings(({ probe }) => probe !== undefined);
-  if (!isRequested && probes.every((result) => result === 'passed')) return null;
+  // A failure in the start period does not count, and a class would take its cross for a problem.
+  const isProjected = useIsProjected();
+  if (!isRequested && probes.every((result) => result === 'passed' || (isProjected && result === 'ignored')))
+    return null;
   return (
     <span
       role="img"

@@ -71,8 +71,8 @@ export interface TaskContext {
   machine: MachineView | undefined;
   /** The managers have marked the task's node as Down. */
   nodeIsDown: boolean;
-  /** The service's tasks differ in their images, so each names its own. */
-  showsImage: boolean;
+  /** The images of the service's tasks, if each task is to name its own. */
+  images: readonly string[] | null;
   /** Id of the ingress network. */
   ingress: string | undefined;
   networksOf(container: string): readonly string[];
@@ -81,7 +81,7 @@ export interface TaskContext {
 export const kindOf: (image: string) => ImageKind = memoized(imageKind);
 
 export function taskTile(task: TaskView, context: TaskContext): Tile {
-  const { condition, service, serviceLabel, machine, showsImage } = context;
+  const { condition, service, serviceLabel, machine, images } = context;
   const container = machine?.containers.find(({ taskId }) => taskId === task.id);
   const runs = container !== undefined && container === liveContainer(task, machine);
   const ports = context.nodeIsDown ? '' : openHostPorts(task, machine).map(portText).join(', ');
@@ -94,11 +94,11 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
     serviceId: task.serviceId,
     hueIndex: service?.hueIndex ?? NO_SERVICE,
     kind: kindOf(task.image),
-    ...(showsImage && condition.look === 'running' ? { look: 'running', states: imageNames(task.image) } : condition),
+    ...(images && condition.look === 'running' ? { look: 'running', states: imageNames(task.image) } : condition),
     image: shortImage(task.image),
     tooltipLines: [task.image, ports && t`Host ports: ${ports}`, task.err, condition.belief ?? ''].filter(Boolean),
     outdated,
-    ...(showsImage && machine && { version: versionOf(task.image, outdated) }),
+    ...(images && machine && { version: versionOf(task.image, images) ?? (outdated ? t`old` : t`new`) }),
     unplaceable: isUnplaceable(task),
     container: container?.id ?? null,
     networks: runs ? context.networksOf(container.id) : reportedNetworks(task, context),
@@ -136,11 +136,14 @@ function imageNames(image: string): string[] {
 
 const LONGEST_VERSION = 6;
 
-/** Returns the tag if it is short and has a digit, and else "old" or "new": both images may be tagged `latest`. */
-function versionOf(image: string, isOutdated: boolean): string {
-  const tag = imageNames(image).at(-1)!;
-  if (tag.length <= LONGEST_VERSION && /\d/.test(tag)) return tag;
-  return isOutdated ? t`old` : t`new`;
+/** Returns a short tag, or the `v2` of `customers-v2`, unless another of the images has the same. */
+function versionOf(image: string, images: readonly string[]): string | undefined {
+  const shortTag = (one: string): string | undefined => {
+    const tag = imageNames(one).at(-1)!;
+    return [tag, /-(v\d[\d.]*)$/.exec(tag)?.[1]].find((text) => text && text.length <= LONGEST_VERSION);
+  };
+  const version = shortTag(image);
+  return images.some((other) => other !== image && shortTag(other) === version) ? undefined : version;
 }
 
 /**

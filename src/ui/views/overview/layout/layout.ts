@@ -105,7 +105,7 @@ function fillCard(
       measure,
     );
     const box = { ...body, h: body.h - h - (h > 0 && !isSideways ? 2 : 0) };
-    const tileArea: TileArea = { box, rails: railThickness, isSideways, measure };
+    const tileArea: TileArea = { box, rails: railThickness, isSideways, measure, isProjected: model.isProjected };
     return { room: tileArea, fixtures, foot: { x: body.x, y: body.y + body.h - h, w, h } };
   });
   const [roomy, compact] = plans as [(typeof plans)[number], (typeof plans)[number]];

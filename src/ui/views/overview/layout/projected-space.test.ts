@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { SWITCHED_LAYERS } from '../../../../course/format/page-parts.ts';
 import { testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
 import { serviceStylesOf } from '../../parts/columns/service-styles.ts';
+import { focused } from '../model/focused.ts';
+import { linksOf } from '../model/links.ts';
 import { overviewModel } from '../model/model.ts';
 import { layoutOverview } from './layout.ts';
 
@@ -27,6 +29,33 @@ test.each([139, 170, 200, 250, 310])('at a height of %i, no layers move a column
 test('wires give way before tasks, and the networks first', () => {
   const wires = (height) => layoutWith(['managers', 'networks', 'clients'], height).model.layers.join(' ');
   expect([310, 230, 180, 140].map(wires)).toEqual(['managers networks clients', 'managers clients', 'managers', '']);
+});
+
+test('nine tasks on a node keep their names at the height of a resting screen', () => {
+  const tiles = [...layoutWith([], 300, testCluster(3, 2, web(45))).cards.values()].flatMap((card) => card.tiles);
+  expect(tiles.map(({ face }) => face.size)).toEqual(Array(45).fill('line'));
+});
+
+test('a focus keeps the Raft links, or the sessions of its nodes', () => {
+  const { model } = layoutWith(['managers'], 310);
+  const linked = (managers) => linksOf(focused(model, { managers })).map(({ to, isRaft }) => (isRaft ? 'raft' : to));
+  expect(linked(undefined)).toEqual(['raft', 'raft', 'node4', 'node5']);
+  expect(linked('raft')).toEqual(['raft', 'raft']);
+  const follower = model.nodes.find(({ isManager, name }) => isManager && name !== model.leader).name;
+  expect(linked([follower, 'node5'])).toEqual([follower, 'node5']);
+});
+
+test.each([
+  ['shop:orders-v1', 'shop:orders-v2', ['v1', 'v2']],
+  ['shop:api', 'shop:latest', ['api', 'latest']],
+  ['shop:customers', 'shop:customers-v2', ['old', 'v2']],
+  ['nginx:1', 'httpd:1', ['old', 'new']],
+])('the tags of an update from %s to %s tell the two apart', (before, after, expected) => {
+  const snapshot = testCluster(1, 0, web(2));
+  const tasks = snapshot.tasks.map((task) => ({ ...task, image: task.slot === 1 ? before : after }));
+  const services = snapshot.services.map((service) => ({ ...service, image: after }));
+  const [card] = layoutWith([], 300, { ...snapshot, tasks, services }).cards.values();
+  expect(card.tiles.map(({ tile }) => tile.tag)).toEqual(expected);
 });
 
 test.each([10, 40, 400])('during an update, each tile of %i tasks shows its version', (replicas) => {

@@ -2,7 +2,7 @@
 import type { Layer } from '../../../../course/format/page-parts.ts';
 import type { Space } from '../../parts/columns/frame.ts';
 import { CLIENTS_HEIGHT } from '../../parts/sizes.ts';
-import type { OverviewModel } from '../model/model.ts';
+import type { NodeModel, OverviewModel } from '../model/model.ts';
 
 /** The height of the Clients bar with one line. */
 const THIN_CLIENTS_HEIGHT = 34;
@@ -10,6 +10,12 @@ const THIN_CLIENTS_HEIGHT = 34;
 const WIRE_HEIGHTS = { networks: 40, clients: THIN_CLIENTS_HEIGHT + 16, managers: 26 } as const;
 /** The cards keep their names and two lines of tasks, with their margins. */
 const CARDS_HEIGHT = 140;
+
+/** A host's address is of use only for `docker swarm init`. */
+const withoutAddress = (node: NodeModel): NodeModel => ({
+  ...node,
+  notes: node.notes.filter(({ text }) => text !== node.address),
+});
 
 /** Returns the model without the wires that would squeeze the cards, and the space in which to lay it out. */
 export function projected(model: OverviewModel, space: Space): [OverviewModel, Space] {
@@ -32,17 +38,20 @@ export function projected(model: OverviewModel, space: Space): [OverviewModel, S
   const layers = model.layers.filter((layer) => !dropped.includes(layer));
   const hasArcs = layers.includes('managers');
   // A task that only passes through the scheduler must not move the cards.
-  const pending = hasArcs ? model.pending : model.pending.filter(({ unplaceable }) => unplaceable);
+  const pending = hasArcs && !model.only ? model.pending : model.pending.filter(({ unplaceable }) => unplaceable);
   const hasTitle = pending.length > 0 || model.islands.length > 0 || model.following?.isExcerpt;
   const hasClients = layers.includes('clients');
+  const hasSwarm = model.nodes.some(({ isInSwarm }) => isInSwarm);
+  const nodes = model.nodes.map((node) => (hasSwarm || node.tone === 'laptop' ? withoutAddress(node) : node));
+  const arcs = model.only === 'sessions' && !hasTitle ? 'sessions' : 'arcs';
   return [
-    { ...model, layers, pending, networks: layers.includes('networks') ? model.networks : [] },
+    { ...model, nodes, layers, pending, networks: layers.includes('networks') ? model.networks : [] },
     {
       ...space,
       clients: hasList || !hasClients ? 'left' : 'below',
       inset: hasList ? space.inset : hasClients ? (model.hasVisitors ? CLIENTS_HEIGHT : THIN_CLIENTS_HEIGHT) : 0,
       projected: {
-        above: hasArcs ? 'arcs' : hasTitle ? 'title' : 'nothing',
+        above: hasArcs ? arcs : hasTitle ? 'title' : 'nothing',
         hasPorts: hasClients || layers.includes('networks'),
       },
     },

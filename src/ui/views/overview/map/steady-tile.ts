@@ -53,7 +53,7 @@ export function steadyTile(
         machine,
         service,
         serviceLabel,
-        showsImage: outdated,
+        images: outdated ? [task.image, service.image] : null,
       }));
     },
   };

@@ -66,8 +66,12 @@ export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
   const { layout, labels, measure, hasChosenRequest, requestsFrom = 0 } = context;
   const { snapshot, now, speed } = clock;
   if (snapshot.followed) return { sprites: [], trails: [], changesAt: Number.POSITIVE_INFINITY };
-  const { layers } = layout.model;
-  const messages = layers.includes('managers') ? messageMarks(snapshot, speed, 'sessions') : [];
+  const { layers, only } = layout.model;
+  const isOnArc = ({ kind, from, to }: MessageMark): boolean =>
+    isSessionMessage(kind)
+      ? !only || [from, to].some((name) => layout.cards.get(name)?.node.session)
+      : only !== 'sessions';
+  const messages = layers.includes('managers') ? messageMarks(snapshot, speed, 'sessions').filter(isOnArc) : [];
   const fadesRoutineTraffic = messages.some(({ label }) => label) || isBriefPhase(snapshot);
   const chosenRequests = hasChosenRequest ? endingRequestMarks(snapshot) : [];
   // A crowded diagram counts as busy, because a request's label and its trail would run over the tasks.

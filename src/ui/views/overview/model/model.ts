@@ -75,6 +75,8 @@ export interface OverviewModel extends ColumnPlan, Screen {
   isSending: boolean;
   /** A verdict, a certificate or one of `TRAFFIC_FADING_DRAWINGS` is shown, so routine traffic fades. */
   isCalmed: boolean;
+  /** Set if only one kind of link between the nodes is shown. */
+  only?: 'raft' | 'sessions';
   /** Set while a request is followed. */
   following?: Following;
 }

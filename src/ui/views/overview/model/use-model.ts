@@ -11,6 +11,7 @@ import { throttled } from '../../../state/throttle.ts';
 import { withPreview } from '../../canvas/with-preview.ts';
 import { MAX_COLUMN_NODES } from '../../parts/columns/plan.ts';
 import { allServiceStyles } from '../../parts/columns/service-styles.ts';
+import { focused } from './focused.ts';
 import { followedModel, followsOnMap } from './followed-model.ts';
 import { MAX_COLUMN_TASKS, type OverviewModel, overviewModel, type Screen } from './model.ts';
 
@@ -73,5 +74,6 @@ function unfollowedModel(): ModelState {
   const shown = filterSnapshot(unfiltered, useFilter.getState().text);
   if (shown.machines.length > MAX_COLUMN_NODES || shown.tasks.length > MAX_COLUMN_TASKS) return 'too large';
   const serviceStyles = allServiceStyles(unfiltered);
-  return overviewModel(unfiltered, shown, serviceStyles, events.list, useDrawings.getState(), currentScreen());
+  const model = overviewModel(unfiltered, shown, serviceStyles, events.list, useDrawings.getState(), currentScreen());
+  return focused(model, useLayers.getState().focus);
 }

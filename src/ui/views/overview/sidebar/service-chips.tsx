@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, memo } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { card } from '../../../components/surfaces.ts';
+import { useHeadline } from '../../../state/caption-subject.ts';
 import { useFiltered } from '../../../state/filter.ts';
 import { useLayers } from '../../../state/layers.ts';
 import { useElementSize } from '../../canvas/element-size.ts';
@@ -16,14 +17,15 @@ import { SlotStrip } from './slot-strip.tsx';
 import { useServiceStatus } from './use-service-status.ts';
 
 const NO_SERVICES: readonly ServiceView[] = [];
-/** The widths of a chip without its name, and of the count of those that are left out. */
-const WIDTH = { chip: 76, rest: 70 } as const;
+/** The widths of a chip without its text, and of the count of those that are left out. */
+const WIDTH = { chip: 52, rest: 64 } as const;
 
 export default function ServiceChips(): JSX.Element {
   const services = useFiltered((snapshot) => snapshot?.services ?? NO_SERVICES);
   const failing = useFailingServices();
   // A scene may speak of slots. Otherwise the count says enough.
   const isInScene = useLayers(({ scripted }) => scripted !== null);
+  const words = useHeadline((headline) => headline.words);
   const measure = useMeasure();
   const [row, { width }] = useElementSize<HTMLUListElement>();
   const groups = groupServices(services);
@@ -31,13 +33,16 @@ export default function ServiceChips(): JSX.Element {
   const all = groups.flatMap((group) =>
     group.services.map(({ service, label }) => ({ service, label: groups.length > 1 ? service.name : label })),
   );
-  const widthOf = ({ label }: { label: string }): number => WIDTH.chip + measure(label, 13, 700);
+  const widthOf = ({ label, service: { desired } }: (typeof all)[number]): number =>
+    WIDTH.chip + measure(`${label} ${desired}/${desired}`, 13, 700);
   const fitsWhole = all.reduce((sum, one) => sum + widthOf(one), 0) <= width;
-  // If the row is too short, the failing services get their places first.
+  // If the row is too short, the services that the caption names and the failing ones get their places first.
   let free = width - WIDTH.rest;
   const isFailing = ({ service }: { service: ServiceView }): boolean => failing.includes(service.id);
+  const isNamed = ({ service }: { service: ServiceView }): boolean =>
+    words.some((word) => word.replace(/\.\d+$/, '') === service.name);
   const kept = all
-    .toSorted((a, b) => Number(isFailing(b)) - Number(isFailing(a)))
+    .toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)) || Number(isFailing(b)) - Number(isFailing(a)))
     .filter((one) => {
       free -= widthOf(one);
       return fitsWhole || free >= 0;

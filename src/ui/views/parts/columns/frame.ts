@@ -23,7 +23,7 @@ export interface Space {
   inset?: number;
   measure: Measure;
   /** Set on a projector, where only what is drawn gets any height, and where nothing changes a card's width. */
-  projected?: { above: 'arcs' | 'title' | 'nothing'; hasPorts: boolean };
+  projected?: { above: 'arcs' | keyof typeof PLAIN_STRIP; hasPorts: boolean };
 }
 
 export interface ColumnFrame {
@@ -60,8 +60,10 @@ const COLUMN = { least: 48, wideFrom: 128, most: 340 } as const;
 const ROW = { least: 28, rowFrom: 64, most: 168 } as const;
 /** The heights of the title line, the leader's panel, a zone's bar and the registry. */
 export const EXTRA_HEIGHT = { title: 24, leader: 50, zone: 30, registry: 32 } as const;
-/** Without arcs, the strip above the cards holds half a badge, and perhaps the title line. */
-const STRIP_WITHOUT_ARCS = { nothing: 24, title: 46 } as const;
+/** A projector's strip above the cards holds half a badge, and perhaps the title line, or low arcs without a title. */
+const PLAIN_STRIP = { nothing: 24, title: 46, sessions: 54 } as const;
+/** On a projector, the names of lanes that are this far apart stand below each other. */
+const NAME_PITCH = 16;
 const PHONE_WIDTH = 520;
 /** The clients' line turns this far from the picture's edge. */
 const EDGE = 8;
@@ -173,7 +175,7 @@ function uprightFrame(
   const bottomMargin = footer + (footnote > 0 ? CLIENT_LINE_OFFSET + 3 + footnote : isBare ? 10 : 26);
   const minCardHeight =
     CARD_FORMS.narrow.head + (projected ? 34 : 50) + networks.length * 4 + reservedHeight(plan, false);
-  const plainStrip = projected && projected.above !== 'arcs' ? STRIP_WITHOUT_ARCS[projected.above] : null;
+  const plainStrip = projected && projected.above !== 'arcs' ? PLAIN_STRIP[projected.above] : null;
   const minArcHeight = plainStrip ?? (plan.isLeaderOpen ? EXTRA_HEIGHT.leader + 44 : 42);
   const height = Math.max(availableHeight, minArcHeight + minCardHeight + bottomMargin);
   const plainArcHeight = availableHeight < (projected ? 200 : 260) ? 0 : 78;
@@ -185,8 +187,8 @@ function uprightFrame(
   const form = isWide ? 'wide' : 'narrow';
   // The networks' lanes, `pitch` apart, share the lower part of a card's body.
   const bodyHeight = bottom - top - CARD_FORMS[form].head - reservedHeight(plan, false);
-  const pitch = clamp((bodyHeight * 0.4 - 20) / Math.max(1, networks.length - 1), 4, projected ? 14 : 18);
-  const lastLane = bottom - (bodyHeight < 90 ? 15 : 22);
+  const pitch = clamp((bodyHeight * 0.4 - 20) / Math.max(1, networks.length - 1), 4, projected ? NAME_PITCH : 18);
+  const lastLane = bottom - (bodyHeight < 90 ? (projected ? 18 : 15) : 22);
   const lanes = lanesOf(plan, lastLane, pitch);
   const clientLine = bottom + CLIENT_LINE_OFFSET;
   const entry =
@@ -194,7 +196,9 @@ function uprightFrame(
       ? { x: 0, y: Math.max(clientLine, height - 60) }
       : { x: EDGE, y: height - (projected ? inset - 6 : 0) };
   const boxes = startOffsets(gaps, left, w).map((x) => ({ x, y: top, w, h: bottom - top }));
-  const title = { x: left, y: 0, w: (projected ? right : width - 44) - left, h: EXTRA_HEIGHT.title };
+  // A waiting task's halo reaches above its line.
+  const titleTop = projected?.above === 'title' ? 3 : 0;
+  const title = { x: left, y: titleTop, w: (projected ? right : width - 44) - left, h: EXTRA_HEIGHT.title };
   const plainArcTop = top >= 64 ? EXTRA_HEIGHT.title + 1 : 4;
   return {
     isSideways: false,
@@ -208,7 +212,7 @@ function uprightFrame(
       ? { x: left, y: height - inset - EXTRA_HEIGHT.registry, w: right - left, h: EXTRA_HEIGHT.registry - 4 }
       : null,
     names: projected
-      ? namesOnLanes(plan, lanes, boxes, ruler)
+      ? namesOnLanes(plan, lanes, boxes, pitch, ruler)
       : networks
           .map(({ id, label }, index) => {
             const text = fitOrTruncate([label], left - 20, ruler, 'end');
@@ -228,13 +232,16 @@ function uprightFrame(
   };
 }
 
-/** Puts each network's name on its lane, in a card of its own while there are enough. */
+/** Puts each network's name on its lane: in the first card, or if the lanes are close, spread over the swarm's cards. */
 function namesOnLanes(
-  { networks }: ColumnPlan,
+  { networks, nodes }: ColumnPlan,
   lanes: ColumnFrame['lanes'],
-  boxes: readonly Box[],
+  cards: readonly Box[],
+  pitch: number,
   ruler: Ruler,
 ): ColumnFrame['names'] {
+  const members = cards.filter((_, index) => index === 0 || !['outside', 'laptop'].includes(nodes[index]?.tone ?? ''));
+  const boxes = pitch < NAME_PITCH - 2 ? members : networks.flatMap(() => cards[0] ?? []);
   return networks.flatMap(({ id, label }, index) => {
     const box = boxes[index % boxes.length];
     if (!box) return [];

@@ -62,6 +62,14 @@ export function tilesByMachine(
       .map(({ serviceId }) => serviceId),
   );
   const updatedService = justUpdatedService(snapshot);
+  const images = new Map<string | null, string[]>();
+  const imagesOf = ({ serviceId, image }: TaskView): string[] => {
+    if (!images.has(serviceId)) {
+      const used = tasks.flatMap((task) => (task.serviceId === serviceId ? task.image : []));
+      images.set(serviceId, [...new Set([serviceWithId(snapshot, serviceId)?.image ?? image, ...used])]);
+    }
+    return images.get(serviceId)!;
+  };
   const isNew = ({ state, since }: TaskView): boolean =>
     keepsReplaced || state !== 'running' || snapshot.now < since + NEW_LABEL_DURATION;
   const successors = new Set(tasks.map(({ successor }) => successor));
@@ -75,7 +83,7 @@ export function tilesByMachine(
       serviceLabel: serviceStyles.get(task.serviceName)?.label ?? task.serviceName,
       machine,
       nodeIsDown: nodeWithId(snapshot, task.nodeId)?.state === 'down',
-      showsImage: updatingServices.has(task.serviceId) || task.serviceName === updatedService,
+      images: updatingServices.has(task.serviceId) || task.serviceName === updatedService ? imagesOf(task) : null,
       ingress: snapshot.networks?.find(({ ingress }) => ingress)?.id,
       networksOf,
     });

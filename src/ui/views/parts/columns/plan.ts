@@ -24,7 +24,7 @@ export interface ColumnNode extends CardNode {
 
 /** The input of `frameOf`. It has no tasks, so tasks cannot affect the geometry. */
 export interface ColumnPlan {
-  /** Sorted by partition side ("island"), then by zone, with managers first. */
+  /** Sorted by partition side ("island"), then by zone, with managers first and the user's laptop last. */
   nodes: ColumnNode[];
   /** Top to bottom; ingress is last, next to the ports. */
   networks: NetworkModel[];
@@ -67,10 +67,9 @@ export function columnPlan(
     const at = zones.findIndex(({ hosts }) => hosts.includes(name));
     return at < 0 && !isManager ? zones.length : at;
   };
+  const roleOrder = ({ isManager, tone }: ColumnNode): number => (isManager ? 0 : tone === 'laptop' ? 2 : 1);
   return {
-    nodes: nodes.sort(
-      (a, b) => a.island - b.island || zoneOrder(a) - zoneOrder(b) || Number(b.isManager) - Number(a.isManager),
-    ),
+    nodes: nodes.sort((a, b) => a.island - b.island || zoneOrder(a) - zoneOrder(b) || roleOrder(a) - roleOrder(b)),
     networks: networksOf(snapshot),
     zones,
     islands,

@@ -26,6 +26,8 @@ export interface TileArea {
   rails: number;
   isSideways: boolean;
   measure: Measure;
+  /** The picture is magnified, so tiles may be lower than a click target. */
+  isProjected?: boolean;
 }
 
 /**
@@ -39,6 +41,7 @@ const MIN_WIDTH = { large: 96, line: 0 } as const;
 /** Narrower columns side by side would be a wall of text. */
 const MIN_SIDE_BY_SIDE_WIDTH = 116;
 const MAX_SIDEWAYS_WIDTH = 168;
+const TIGHT_LINE = { height: 22, gap: 2 } as const;
 
 /** Yields layout functions to try, best first. Showing detail lines and queues is worth a smaller tile size. */
 export function* namedLayouts(tiles: readonly Tile[]): Generator<(area: TileArea) => PlacedTile[] | null> {
@@ -64,8 +67,8 @@ function layOutInTracks(
   withExtras: boolean,
   { box, rails, isSideways, measure }: TileArea,
   minWidth = tracks > 1 && !isSideways ? MIN_SIDE_BY_SIDE_WIDTH : MIN_WIDTH[size],
+  { height, gap }: { height: number; gap: number } = TILE_SIZES[size],
 ): PlacedTile[] | null {
-  const { height, gap } = TILE_SIZES[size];
   const perTrack = Math.ceil(all.length / tracks);
   const [columns, rows] = isSideways ? [perTrack, tracks] : [tracks, perTrack];
   const [columnGap, rowGap] = isSideways ? [gap, rails + gap] : [rails + gap, gap];
@@ -105,7 +108,8 @@ function layOutInTracks(
 
 /** Lays out one column of named tiles without rails, which is better than squares. Returns null if it does not fit. */
 export const namedColumn = (tiles: readonly Tile[], area: TileArea): PlacedTile[] | null =>
-  layOutInTracks(tiles, 'line', 1, false, { ...area, rails: 0 });
+  layOutInTracks(tiles, 'line', 1, false, { ...area, rails: 0 }) ??
+  (area.isProjected ? layOutInTracks(tiles, 'line', 1, false, { ...area, rails: 0 }, 0, TIGHT_LINE) : null);
 
 /** If one task has no space for its icon, the others of its service go without theirs. */
 function withEvenIcons(tiles: PlacedTile[]): PlacedTile[] {

@@ -86,7 +86,7 @@ export function NetworkLine({ layout, network }: { layout: WiredLayout; network:
     >
       <path
         data-skips={skipped.map(({ node }) => node.name).join(' ')}
-        d={labelLeader + segmentsPath(cards.some(isAttached) ? skipped : cards)}
+        d={labelLeader + segmentsPath(cards.some(isAttached) ? skipped : cards.filter(({ node }) => node.isInSwarm))}
       />
       <path data-lane data-shows={`overlay:${name}`} data-hint={networkHint(network)} d={segmentsPath(connected)} />
       <path data-wires data-hint={t`A connection to the network ${name}`} d={innerPath(connected)} />
