@@ -2,7 +2,7 @@
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { MASK } from './mask-credentials.ts';
+import { MASK } from './mask-objects.ts';
 import { readNode, readService } from './swarm-rows.ts';
 import { SwarmState } from './swarm-state.ts';
 import { watchSwarm } from './watch-swarm.ts';
@@ -91,13 +91,14 @@ describe('against a daemon on loopback', { timeout: 60_000 }, () => {
   });
 
   it('shows networks, ports, stacks, tags and labels, with credentials masked', async () => {
+    const masked = expect.stringMatching(`^${MASK}[0-9a-f]+$`);
     const { nodes, services, networks } = (await watchDaemon()).snapshot();
     expect(networks).toMatchObject([{ id: 'front', name: 'shop_front' }]);
-    expect(nodes[1]).toMatchObject({ labels: { zone: 'east', 'api-token': MASK }, engineLabels: { disk: 'ssd' } });
+    expect(nodes[1]).toMatchObject({ labels: { zone: 'east', 'api-token': masked }, engineLabels: { disk: 'ssd' } });
     expect(services[0]).toMatchObject({
       image: 'shop/web:v1',
       stack: 'shop',
-      labels: { 'db.password': MASK },
+      labels: { 'db.password': masked },
       networks: [{ id: 'front' }],
       ports: [{ published: 8080, target: 80 }],
     });

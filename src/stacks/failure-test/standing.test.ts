@@ -2,9 +2,10 @@
 import { expect, test } from 'vitest';
 import { standingsOf } from './standing.ts';
 
-const finished = { serviceId: 'a', state: 'complete', successor: null };
+const finished = { id: 't', serviceId: 'a', state: 'complete', successor: null };
 const wantedOf = (service) =>
-  standingsOf({ services: [{ id: 'a', left: 1, ...service }], tasks: [finished], machines: [] }).get('a').wanted;
+  standingsOf({ services: [{ id: 'a', left: 1, ...service }], tasks: [finished], machines: [], nodes: [] }).get('a')
+    .wanted;
 
 test('a finished task is subtracted once', () => {
   expect(wantedOf({ mode: 'replicated', desired: 3 })).toBe(2);

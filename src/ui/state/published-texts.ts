@@ -2,9 +2,10 @@
 
 const sources: (() => unknown)[] = [];
 
-/** Lessons and sheets are in a layer that the sharing code cannot import. `source` returns JSON. */
+/** Lessons and sheets are in a layer that the sharing code cannot import. */
 export function addPublishedSource(source: () => unknown): void {
   sources.push(source);
 }
 
-export const publishedTexts = (): unknown[] => sources.map((source) => source());
+/** As JSON, because an incident has functions, which cannot be sent to the worker. */
+export const publishedTexts = (): unknown[] => JSON.parse(JSON.stringify(sources.map((source) => source())));

@@ -78,7 +78,8 @@ class Pages {
   ): Promise<Extract<PageCallResult, { call: Kind }>> {
     const id = ++this.#last;
     (side === 'left' ? this.left : this.right!).receive({ type: 'call', id, call });
-    for (let i = 0; i < 4000; i++) {
+    // The call may first have to import its code, which takes real time.
+    for (;;) {
       const answer = this.received.find(
         (message) => (message.type === 'result' || message.type === 'failed') && message.id === id,
       );
@@ -86,7 +87,6 @@ class Pages {
       if (answer?.type === 'result') return answer.result as Extract<PageCallResult, { call: Kind }>;
       await this.wall(4);
     }
-    throw new Error(`no answer to ${call.call}`);
   }
 
   async compare(wanted: Extract<PageCall, { call: 'compare' }>['with']): Promise<void> {
