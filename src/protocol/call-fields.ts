@@ -5,9 +5,9 @@ import type { SavedBookmark } from './autosave.ts';
 import { malformedFault, withoutUnknownFields } from './fault-checks.ts';
 import type { Fault } from './faults.ts';
 import type { ImportRequest } from './import.ts';
-import { isRecord } from './is-record.ts';
 import { SAVED_VIEW_KEY } from './saved-view-key.ts';
 import type { Start } from './start.ts';
+import { startSchema, stringRecord } from './start-schema.ts';
 
 /** Gives a field its named type, where the schema checks only what the session could not survive. */
 export const typed = <Value>(schema: v.GenericSchema): v.GenericSchema<unknown, Value> =>
@@ -26,11 +26,7 @@ export const integer = (least = 0, most = Number.MAX_SAFE_INTEGER) =>
 export const terminalSize = integer(1, 65_535);
 
 export const port = integer(0, 65_535);
-/** `v.record` drops the keys `__proto__` and `constructor`, which are valid names of files. */
-export const stringRecord = v.custom<Readonly<Record<string, string>>>(
-  (value) => isRecord(value) && Object.values(value).every((one) => typeof one === 'string'),
-  'Invalid type: Expected an object whose values are strings',
-);
+export { stringRecord };
 export const nonNegative = v.pipe(finite, v.minValue(0));
 export const marks = typed<readonly SavedBookmark[]>(v.array(v.looseObject({ at: nonNegative, name: text })));
 export const view = v.looseObject({ [SAVED_VIEW_KEY]: v.optional(text), marks: v.optional(marks) });
@@ -51,67 +47,20 @@ export const fault = v.pipe(
   v.transform((value) => withoutUnknownFields(value as Fault)),
 );
 
-const absolutePath = v.pipe(text, v.startsWith('/'));
-
-const host = v.looseObject({
-  name: v.pipe(text, v.nonEmpty()),
-  address: v.pipe(text, v.regex(/^\d+(\.\d+){3}$/)),
-  cpus: v.optional(v.pipe(finite, v.gtValue(0))),
-  memoryBytes: v.optional(integer(1)),
-  availability: v.optional(v.picklist(['active', 'pause', 'drain'])),
-  labels: v.optional(stringRecord),
-  architecture: v.optional(text),
-  engineLabels: v.optional(stringRecord),
-  resources: v.optional(v.array(v.looseObject({ kind: text, value: v.union([integer(), text]) }))),
-  nodeId: v.optional(text),
-  exports: v.optional(v.array(absolutePath)),
-  poweredOff: v.optional(flag),
-});
-
-const provisions = v.looseObject({
-  paths: v.optional(v.record(absolutePath, v.nullable(text))),
-  sharedPaths: v.optional(v.array(absolutePath)),
-  sharedVolumes: v.optional(v.array(text)),
-  fileServers: v.optional(v.array(text)),
-  volumePlugins: v.optional(v.array(v.looseObject({ name: text, shared: flag }))),
-  images: v.optional(v.array(text)),
-  logPlugins: v.optional(v.array(text)),
-});
-
-const service = v.looseObject({
-  name: text,
-  image: text,
-  replicas: v.optional(integer(0, 50_000)),
-  mode: v.optional(v.picklist(['replicated', 'global'])),
-  publish: v.optional(v.array(v.looseObject({ published: port, target: port }))),
-});
-
 /** The first `managers` hosts are the managers. The first one must have power, and so must a majority of them. */
-function isPowerOffAllowed(hosts: readonly v.InferOutput<typeof host>[], managers: number): boolean {
+function isPowerOffAllowed(hosts: Start['hosts'], managers: number): boolean {
   if (hosts.some(({ poweredOff }, index) => poweredOff && (index === 0 || managers === 0))) return false;
   const managersOff = hosts.slice(0, managers).filter(({ poweredOff }) => poweredOff).length;
   return 2 * managersOff < Math.max(managers, 1);
 }
 
+/** Saved work need not meet these further conditions, because it has been formed once already. */
 export const start: v.GenericSchema<unknown, Start> = v.pipe(
-  v.looseObject({
-    name: text,
-    title: text,
-    seed: integer(Number.MIN_SAFE_INTEGER),
-    profile: v.picklist(['docker', 'paper']),
-    hosts: v.pipe(v.array(host), v.nonEmpty()),
-    managers: integer(),
-    workers: integer(),
-    services: v.array(service),
-    requests: v.optional(v.array(v.looseObject({ method: v.literal('POST'), path: text, body: v.unknown() }))),
-    preVote: v.optional(flag),
-    prebuilt: v.optional(flag),
-    subnetSize: v.optional(integer(8)),
-    watched: v.optional(v.never()),
-    files: v.optional(stringRecord),
-    provisions: v.optional(provisions),
-  }),
-  v.check(({ hosts, managers, workers }) => managers + workers <= hosts.length, 'There are more nodes than hosts'),
+  startSchema,
+  v.check(
+    ({ hosts }) => hosts.every(({ name, cpus, memoryBytes }) => name !== '' && cpus !== 0 && memoryBytes !== 0),
+    'A host has no name, no cpus or no memoryBytes',
+  ),
   v.check(
     ({ hosts, managers }) => isPowerOffAllowed(hosts, managers),
     'Only hosts of a swarm can start powered off, and neither the first nor half of the managers',

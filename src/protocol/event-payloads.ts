@@ -70,7 +70,6 @@ export interface RaftPayloads {
     candidate: string;
     term: number;
     granted: boolean;
-    reason: string | null;
     reasonCode: VoteRefusal | null;
   };
   'raft.leader': { term: number; votes: readonly string[]; members: number };
@@ -146,6 +145,7 @@ export interface NodePayloads {
   'node.role.changed': { role: NodeRole };
   'agent.session': { manager: string };
   /** `isAttempt`: the manager had not opened the session. */
+  /** `reason` is the error as the daemon logs it. */
   'agent.session.closed': Hindered & { manager: string; reason: string; reasonCode: SessionEnd; isAttempt?: true };
 }
 
@@ -256,7 +256,7 @@ export interface ServicePayloads {
 
 /** `service` is a name. `slot` is 0 for a task of a global service. */
 type OfTask = { service: string; slot: number };
-type WithReason = { why: string; reasonCode: TaskReason };
+type WithReason = { reasonCode: TaskReason };
 
 /** A node that the scheduler rejected: the first filter that did so, then the others that would have. */
 export type RejectedNode = [
@@ -391,7 +391,7 @@ export interface NetworkPayloads {
   };
   'gossip.unreadable': { from: string; key: number; keyring: readonly number[] };
   /** Emitted on the sender. `message` is the kind of the lost message. */
-  'net.dropped': Hindered & { message: string; to: string; reason: string; reasonCode: LinkFailure };
+  'net.dropped': Hindered & { message: string; to: string; reasonCode: LinkFailure };
 }
 
 /** Traced requests and load generators. */
@@ -400,13 +400,12 @@ export interface TrafficPayloads {
   'packet.hop': Omit<Hop, 'event'>;
   /** `by` is a container id, or empty if no container answered. */
   'packet.answered': { flow: number; status: number; took: Micros; by: string };
-  /** `where` is `HOST STAGE`. It is absent, like `why` and `detail`, if no packet was dropped. */
+  /** `where` is `HOST STAGE`. It is absent, like `why` and `detailCode`, if no packet was dropped. */
   'packet.failed': Hindered & {
     flow: number;
     reason: FlowFailureReason;
     where?: string;
     why?: DropReason;
-    detail?: string;
     detailCode?: DropDetail;
   };
   /** `target` lists `HOST:PORT`, separated by spaces. */

@@ -101,8 +101,6 @@ export interface Hop {
   readonly way: 'out' | 'back';
   readonly machine: string;
   readonly room: PacketStage;
-  /** The rule that was applied, in one line. */
-  readonly rule: string;
   readonly ruleCode: HopRule;
   readonly before: PacketHeader;
   readonly after: PacketHeader;
@@ -117,8 +115,6 @@ export interface Hop {
   readonly task?: string;
   readonly result: 'passed' | 'delivered' | 'dropped';
   readonly reason?: DropReason;
-  /** The fault behind it, in words: `port 4789/udp is closed on node2`. */
-  readonly detail?: string;
   readonly detailCode?: DropDetail;
   readonly event: EventId;
 }
@@ -255,7 +251,6 @@ export interface LoadFailure {
   readonly room: PacketStage | '';
   /** `server error`: the response had a status of 500 or more. `bad answer`: it was not what a visitor expected. */
   readonly reason: DropReason | FlowFailureReason | 'server error' | 'bad answer';
-  readonly detail: string;
   readonly detailCode?: DropDetail;
   readonly count: number;
   readonly lastAt: Micros;

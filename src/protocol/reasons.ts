@@ -1,7 +1,4 @@
-/**
- * Reasons as codes with parameters. Events and snapshots carry each code beside the engine's English text, which stays for
- * scripts and saved lessons. The page words the code in its own language and never parses the text.
- */
+/** Reasons as codes with parameters, which events and snapshots carry. The page words them in its own language. */
 import type { NodeView } from './snapshot.ts';
 
 /** Why an orchestrator created, stopped or removed a task. */

@@ -85,8 +85,8 @@ export interface RaftView extends RaftLogView {
   /** Candidate: who has said yes and no so far in this term (host names). */
   votesGranted: string[];
   votesRejected: string[];
-  /** Why, in words, by host name: `log behind: (6,41) < (6,44)`. */
-  refusals: { machine: string; reason: string; reasonCode?: VoteRefusal }[];
+  /** Why, by host name. */
+  refusals: { machine: string; reasonCode: VoteRefusal }[];
   /**
    * The index and time of the last Raft snapshot that it received in place of entries. Absent if there was none since
    * it started.
@@ -482,7 +482,7 @@ export interface MessageView {
   /** Assignments: the names of the secrets that it brings. Absent: none. */
   secrets?: readonly string[];
   /** Set once the message is known to be lost, with when and why it is dropped. */
-  dropped?: { at: Micros; reason: string; reasonCode?: LinkFailure };
+  dropped?: { at: Micros; reasonCode: LinkFailure };
 }
 
 /** An invariant of the swarm, and its current result. */

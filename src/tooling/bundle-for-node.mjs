@@ -1,7 +1,7 @@
 // Bundles the commands and the library with their dependencies, so that the package has no runtime dependencies. They share their chunks.
 import { execFileSync } from 'node:child_process';
-import { chmodSync, copyFileSync, cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join, relative, resolve, sep } from 'node:path';
+import { chmodSync, copyFileSync, cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { rolldown } from 'rolldown';
 import { englishMacros } from './english-macros.mjs';
 import { root } from './ensure.mjs';
@@ -69,4 +69,13 @@ function writeDeclarations(folder) {
   });
   for (const name of readdirSync(folder))
     if (!TYPED_FOLDERS.includes(name)) rmSync(join(folder, name), { recursive: true });
+  // Some types are inferred from schemas, and the package has no dependencies, so it brings valibot's types along.
+  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((one) =>
+    one.endsWith('.d.ts'),
+  )) {
+    const file = join(folder, name);
+    const valibot = `./${relative(dirname(file), join(folder, 'valibot.mjs')).replaceAll(sep, '/')}`;
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/['"]valibot['"]/g, `'${valibot}'`));
+  }
+  copyFileSync(join(root, 'node_modules/valibot/dist/index.d.mts'), join(folder, 'valibot.d.mts'));
 }

@@ -182,6 +182,8 @@ test('the library has types', () => {
   const lines = [
     "import { createSwarm, type Deployment, type FailureReport, type RunResult } from 'swarmscope';",
     "const swarm = await createSwarm({ start: '3+2', seed: 1 });",
+    '// @ts-expect-error',
+    "await createSwarm({ start: { name: 'no hosts' } });",
     'export const running: number | undefined = (await swarm.snapshot()).services[0]?.running;',
     "export const stack: Deployment = await swarm.deploy(['a.yml', 'b.yml'], { env: { TAG: '2' } });",
     'export const report: FailureReport = await swarm.failureTest();',

@@ -72,10 +72,7 @@ export async function playChallenge(step: Step, run: ChallengeRun, checksFrequen
       const snapshot = world.snapshot();
       const events = world.takeEvents().map((event) => connections?.asRecorded(event, snapshot) ?? event);
       watch.observe(snapshot, events);
-      if (checksFrequently || checkTimes.includes(now))
-        await watch.runTrials((check) =>
-          runTrial(connections && 'failureTest' in check ? { failureTest: 'passes' } : check, sandbox),
-        );
+      if (checksFrequently || checkTimes.includes(now)) await watch.runTrials((check) => runTrial(check, sandbox));
       if (watch.state.done) solvedState = watch.state;
     }
   } while (now < end || typed.length > 0);

@@ -6,7 +6,7 @@
 
 import { t } from '@lingui/core/macro';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
-import type { EarlierRules } from '../../protocol/earlier-rules.ts';
+import { type EarlierRules, ENGINE_VERSION, rulesOfVersion } from '../../protocol/earlier-rules.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { AdaptiveReplay } from '../../sandbox/replay/adaptive-replay.ts';
 import { type OnProgress, ReplayCancelled } from '../../sandbox/replay/slices.ts';
@@ -83,7 +83,8 @@ export class Challenges {
     recording: ChallengeRecording,
     { withSession, onProgress = () => {} }: ReplayOptions,
   ): Promise<ChallengeReplay> {
-    const { branches: _branches, branch: _branch, ...saved } = await decodeLink(recording.link);
+    const { branches: _branches, branch: _branch, ...stated } = await decodeLink(recording.link);
+    const saved = withRulesOf(stated, challenge.oldestEngine ?? 1);
     const takeover = saved.inputs[takeoverIndexIn(saved.inputs)];
     if (takeover?.kind !== 'reseed') throw new InvalidSessionError(t`This is not the recording of an exercise.`);
     const { earlier = [] } = saved;
@@ -92,7 +93,7 @@ export class Challenges {
     // The student took over at `reseed`. If today's cluster is at the same position there, the inputs are replayed
     // event for event. If not, or if the hash then differs, they are applied by time, with the recorded decisions.
     const isSameStart = takeover.at === now && takeover.after === executed;
-    const mustBeExact = isSameStart && isSameEngine(saved);
+    const mustBeExact = isSameStart && (isSameEngine(saved) || challenge.oldestEngine === ENGINE_VERSION);
     const play = (from: PreparedChallenge, timing: 'exactly' | 'by time'): Promise<PlayedRun> =>
       this.#play(challenge, from, saved, recording, timing, onProgress);
     const exact = isSameStart ? await play(prepared, 'exactly') : null;
@@ -188,6 +189,16 @@ export class Challenges {
       throw error;
     }
   }
+}
+
+/** Drops the earlier rules that this engine version no longer had. Only a forged recording names them. */
+function withRulesOf(saved: SavedSession, engine: number): SavedSession {
+  const possible = (rules: EarlierRules = []): EarlierRules =>
+    rules.filter((rule) => rulesOfVersion(engine).includes(rule));
+  const inputs = saved.inputs.map((input) =>
+    input.kind === 'rules' ? { ...input, earlier: possible(input.earlier) } : input,
+  );
+  return { ...saved, inputs, earlier: possible(saved.earlier) };
 }
 
 function sessionOf(world: World, { start }: PreparedChallenge, inputs: readonly RecordedInput[]): SavedSession {

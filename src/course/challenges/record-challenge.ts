@@ -25,12 +25,19 @@ export async function recordChallenge(
   hints: number,
   metAt?: Micros,
 ): Promise<ChallengeRecording | null> {
-  // `earlier` belongs to a lesson's saved moment, and has ended before the student takes over.
-  const { branches: _branches, branch: _branch, earlier: _earlier, ...session } = saveSession(start, travel);
+  const { branches: _branches, branch: _branch, earlier: formedWith, ...session } = saveSession(start, travel);
   const takeover = takeoverIndexIn(session.inputs);
   if (takeover < 0 || !travel.branch.recording.complete) return null;
   // The replay builds its own cluster. Earlier inputs and the summary would reveal solutions and an incident's cause.
   const { summary: _summary, ...outcome } = session.outcome!;
-  const link = await encodeLink({ ...session, inputs: session.inputs.slice(takeover), outcome, files });
+  // The recording begins with the rules that applied at the takeover, and not with those of a lesson's saved moment.
+  const earlier = session.inputs.slice(0, takeover).findLast((input) => input.kind === 'rules')?.earlier ?? formedWith;
+  const link = await encodeLink({
+    ...session,
+    ...(earlier?.length && { earlier }),
+    inputs: session.inputs.slice(takeover),
+    outcome,
+    files,
+  });
   return { link, ...(metAt !== undefined && { metAt }), seal: sealOf(session.hash, hints) };
 }

@@ -79,3 +79,15 @@ export function matchesCount(count: Count | undefined, value: number): boolean {
 export function usesAny(check: Check, fields: readonly string[]): boolean {
   return fields.some((field) => field in check) || operandsOf(check).some((operand) => usesAny(operand, fields));
 }
+
+/** Replaces the checks that contain no other. `isWanted` is false for one that has to fail, as under `not`. */
+export function mapLeaves(check: Check, change: (leaf: Check, isWanted: boolean) => Check, isWanted = true): Check {
+  const map = (part: Check): Check => mapLeaves(part, change, isWanted);
+  if ('all' in check) return { all: check.all.map(map) };
+  if ('any' in check) return { any: check.any.map(map) };
+  if ('not' in check) return { not: mapLeaves(check.not, change, !isWanted) };
+  if ('ever' in check) return { ever: map(check.ever) };
+  if ('held' in check) return { ...check, held: map(check.held) };
+  // biome-ignore lint/suspicious/noThenProperty: it is a field of the file format, and never a function
+  return 'then' in check ? { ...check, then: map(check.then) } : change(check, isWanted);
+}

@@ -10,6 +10,7 @@ import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { NodeView, ServiceView, TaskStateName } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
 import { lessonIdSchema } from './lesson-id.ts';
+import { migrateCheck } from './migrate-check.ts';
 import { isMove, MAX_CLIENT_RATE } from './move.ts';
 
 /** The most characters in a file. The saved session that a lesson starts from takes most of them. */
@@ -28,11 +29,11 @@ export const list = <Item extends v.GenericSchema>(item: Item, maxLength: number
   v.pipe(v.array(v.unknown()), v.maxLength(maxLength), v.array(item));
 
 /** The schema of a Markdown format's version number. It is optional, so that a file written by hand needs none. */
-export const formatVersion = (known: number, errorMessage: () => string) =>
+export const formatVersion = (known: readonly number[], errorMessage: () => string) =>
   v.optional(
     v.pipe(
       v.unknown(),
-      v.check((format) => format === known, errorMessage),
+      v.check((format) => known.some((one) => one === format), errorMessage),
     ),
   );
 
@@ -246,6 +247,9 @@ export const checkSchema = v.custom<Check>(
   (value) => (JSON.stringify(value) ?? '').length <= MAX_CHECK && v.is(anyCheck, value),
 );
 
+/** A check as a lesson's file of any release has it. */
+export const savedCheckSchema = v.pipe(checkSchema, v.transform(migrateCheck));
+
 /** An unknown view is ignored. */
 const view = v.fallback(v.optional(v.picklist(['cluster', 'raft', 'network'])), undefined);
 
@@ -264,8 +268,8 @@ export const stepSchema = v.object({
   title: name,
   kind: v.optional(v.literal('challenge')),
   text: list(paragraph, MAX_LIST),
-  goals: v.optional(list(v.object({ say: name, check: checkSchema }), MAX_LIST)),
-  hints: v.optional(list(v.object({ when: checkSchema, say: paragraph }), MAX_LIST)),
+  goals: v.optional(list(v.object({ say: name, check: savedCheckSchema }), MAX_LIST)),
+  hints: v.optional(list(v.object({ when: savedCheckSchema, say: paragraph }), MAX_LIST)),
   predict: v.optional(prediction),
   solution: v.optional(list(paragraph, MAX_LIST)),
   [SAVED_VIEW_KEY]: view,

@@ -60,9 +60,9 @@ function trackEvents(check: CheckWith<'happened'> | CheckWith<'asked'>): Tracker
   let count = 0;
   const matches = ({ kind, data }: TraceEvent): boolean => {
     if ('asked' in check) return kind === 'input.request' && `${data.method} ${data.path}`.startsWith(check.asked);
-    const fields: Readonly<Record<string, unknown>> = data;
+    const valueAt = (path: string): unknown => path.split('.').reduce((value, name) => Object(value)[name], data);
     return (
-      kind === check.happened && Object.entries(check.where ?? {}).every(([name, value]) => fields[name] === value)
+      kind === check.happened && Object.entries(check.where ?? {}).every(([path, value]) => valueAt(path) === value)
     );
   };
   return {

@@ -18,6 +18,12 @@ test.each([
   expect(readAssignment(file, course)).toEqual(assignment);
 });
 
+test('only format 2 says that no earlier release has made it, and writing keeps the format', () => {
+  const current = text.replace('Assignment: 1', 'Assignment: 2');
+  expect(readAssignment(current, course)).toEqual({ ...assignment, oldestEngine: 15 });
+  for (const file of [text, current]) expect(writeAssignment(readAssignment(file, course))).toBe(file);
+});
+
 test('a lesson file is an assignment whose id survives an edit', () => {
   expect(readAssignment(lesson, course)).toEqual({
     id: 'lesson-über-raft',
@@ -40,7 +46,7 @@ test.each([
   [text.replace('id=own-raft', 'id=own'), 'Line 11: “own” must be listed'],
   [text.replace('## One', '# One'), 'In the lesson “own-raft”'],
   [text.replace('homework-2', 'home work'), 'Line 3: An id has only'],
-  [text.replace('Assignment: 1', 'Assignment: 2'), 'later version'],
+  [text.replace('Assignment: 1', 'Assignment: 3'), 'later version'],
   [text.trimEnd().slice(0, -2), 'not closed'],
   [`${text}Good luck!\n`, 'Only blocks'],
   ['<html>', 'Line 1'],

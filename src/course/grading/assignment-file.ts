@@ -13,6 +13,7 @@ import { readYaml } from '../format/markdown/read-yaml.ts';
 import {
   type Assignment,
   type CourseSource,
+  FORMAT_2_ENGINE,
   instructionsSchema,
   lessonOfItem,
   predictionsSchema,
@@ -24,7 +25,7 @@ export const MAX_ITEMS = 30;
 type AssignmentIds = Pick<Assignment, 'id' | 'title' | 'items'>;
 
 const frontMatter = v.strictObject({
-  swarmscopeAssignment: formatVersion(1, () => t`This assignment was made with a later version of Swarmscope.`),
+  swarmscopeAssignment: formatVersion([1, 2], () => t`This assignment was made with a later version of Swarmscope.`),
   assignment: idSchema,
   title: v.pipe(name, v.trim()),
   instructions: instructionsSchema,
@@ -65,7 +66,7 @@ export function readAssignment(file: string, courseSource: CourseSource): Assign
     const ids = idsOfLessonFile(title, fileId);
     return { id: ids.assignment, title, items: [{ id: ids.item, source }] };
   }
-  const { assignment, title, instructions, predictions, lessons } = readYaml(frontMatter, yaml, lineCount(opening) + 1);
+  const { lessons, ...settings } = readYaml(frontMatter, yaml, lineCount(opening) + 1);
   const sources = readSources(source.slice(head.length), lineCount(head) + 1, lessons);
   const items = lessons.map((lesson) => ({ id: lesson, ...(sources.has(lesson) && { source: sources.get(lesson)! }) }));
   for (const item of items) {
@@ -76,7 +77,16 @@ export function readAssignment(file: string, courseSource: CourseSource): Assign
       throw new BadLesson(t`In the lesson “${item.id}”: ${error.message}`);
     }
   }
-  return { id: assignment, title, instructions, predictions, items };
+  return { ...migrate(settings), items };
+}
+
+/** A file without a version counts as format 1, because earlier releases needed none. */
+function migrate({
+  swarmscopeAssignment,
+  assignment,
+  ...settings
+}: Omit<v.InferOutput<typeof frontMatter>, 'lessons'>): Omit<Assignment, 'items'> {
+  return { id: assignment, ...settings, ...(swarmscopeAssignment === 2 && { oldestEngine: FORMAT_2_ENGINE }) };
 }
 
 function readSources(body: string, firstLine: number, ids: readonly string[]): Map<string, string> {
@@ -98,9 +108,16 @@ function readSources(body: string, firstLine: number, ids: readonly string[]): M
   return sources;
 }
 
-export function writeAssignment({ id: assignment, title, instructions, predictions, items }: Assignment): string {
+export function writeAssignment({
+  id: assignment,
+  title,
+  instructions,
+  predictions,
+  oldestEngine,
+  items,
+}: Assignment): string {
   const settings = stringify({
-    swarmscopeAssignment: 1,
+    swarmscopeAssignment: oldestEngine ? 2 : 1,
     assignment,
     title,
     instructions: instructions?.trim() || undefined,

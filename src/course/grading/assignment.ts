@@ -17,6 +17,8 @@ export interface Assignment {
   instructions?: string | undefined;
   /** `unscored` gives no points for questions that precede their explanation. Older assignments score them. */
   predictions?: 'unscored' | undefined;
+  /** No earlier engine can open it. Absent if an earlier release may have made it. */
+  oldestEngine?: number | undefined;
   items: readonly AssignmentItem[];
 }
 
@@ -24,6 +26,10 @@ export const MAX_INSTRUCTIONS = 4000;
 
 export const instructionsSchema = v.optional(v.pipe(v.string(), v.maxLength(MAX_INSTRUCTIONS)));
 export const predictionsSchema = v.optional(v.literal('unscored'));
+export const oldestEngineSchema = v.optional(v.number());
+
+/** The `oldestEngine` of a new assignment: that of the first release which reads format 2. */
+export const FORMAT_2_ENGINE = 15;
 
 export interface AssignmentItem {
   /** The id of a course lesson, an incident or the teacher's own lesson. It is unique in its assignment. */

@@ -3,6 +3,8 @@
  * student and again for the teacher, so an edited result file cannot make the task easier.
  */
 
+import { deepEqual } from '../../lib/deep-equal.ts';
+import { type Check, mapLeaves } from '../format/check.ts';
 import type { Lesson, Step } from '../format/lesson.ts';
 import { INCIDENT_STEPS, isIncident } from '../incidents/incident.ts';
 
@@ -13,6 +15,8 @@ export interface Challenge extends Pick<Lesson, 'start' | 'moment' | 'setup'> {
   step: Step;
   /** The most hints that the student can ask for. */
   hints: number;
+  /** No earlier version of the engine can have played it, whatever a recording states. */
+  oldestEngine?: number;
 }
 
 /** Returns the indexes of the steps that are graded by replay. */
@@ -34,3 +38,19 @@ export function challengeOf(lesson: Lesson, index: number): Challenge {
     hints: stepsWithHints.reduce((sum, { clues = [] }) => sum + clues.length, 0),
   };
 }
+
+/**
+ * Returns the challenge with every failure test replaced by the verdict that its goal asks for. Returns null if the
+ * graded step has none.
+ */
+export function withoutFailureTest(challenge: Challenge): Challenge | null {
+  const granting = (step: Step): Step =>
+    step.goals
+      ? { ...step, goals: step.goals.map((goal) => ({ ...goal, check: mapLeaves(goal.check, granted) })) }
+      : step;
+  const step = granting(challenge.step);
+  return deepEqual(step, challenge.step) ? null : { ...challenge, step, earlier: challenge.earlier.map(granting) };
+}
+
+const granted = (leaf: Check, isWanted: boolean): Check =>
+  'failureTest' in leaf ? (isWanted ? { all: [] } : { any: [] }) : leaf;

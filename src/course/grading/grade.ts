@@ -1,4 +1,4 @@
-/** Scores one student's work. The points of a challenge come from the replay of its recording, never from the file. */
+/** Scores one student's work. The points of a challenge come from the replay of its recording, not from the file. */
 
 import { t } from '@lingui/core/macro';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
@@ -6,13 +6,13 @@ import { blocksOf, type Lesson, type Step } from '../format/lesson.ts';
 import { INCIDENT_STEPS, isIncident } from '../incidents/incident.ts';
 import { outline } from '../outline.ts';
 import type { Assignment } from './assignment.ts';
-import { type Challenge, challengeOf, gradedSteps } from './challenge.ts';
+import { type Challenge, challengeOf, gradedSteps, withoutFailureTest } from './challenge.ts';
 import type { ItemResult, Result } from './result.ts';
 import { challengePoints, isRight, POINTS, percentOf } from './score.ts';
 import { isSameLayout, layoutOf } from './work.ts';
 
 /** A lesson, test or incident in the teacher's copy of the assignment. */
-export interface GradedItem extends Pick<Assignment, 'predictions'> {
+export interface GradedItem extends Pick<Assignment, 'predictions' | 'oldestEngine'> {
   id: string;
   lesson: Lesson;
 }
@@ -40,6 +40,8 @@ export interface ChallengeGrade {
   hints: number;
   points: number;
   replay?: ChallengeReplay;
+  /** Today's failure test fails the run, and the file's word that an earlier one passed it counts. */
+  isTestTrusted?: true;
   failure?: string;
 }
 
@@ -75,7 +77,7 @@ export async function gradeResult(
     const submitted = submittedWork(item, result);
     const challenges: ChallengeGrade[] = [];
     for (const step of gradedSteps(item.lesson))
-      challenges.push(await replayedChallenge(item.lesson, step, submitted, replay));
+      challenges.push(await replayedChallenge(item, step, submitted, replay));
     grades.push(itemGrade(item, result, challenges));
   }
   return gradeOf(grades);
@@ -171,7 +173,7 @@ export function claimedHints(lesson: Lesson, step: number, { work }: Pick<ItemRe
 }
 
 async function replayedChallenge(
-  lesson: Lesson,
+  { lesson, oldestEngine }: GradedItem,
   step: number,
   submitted: ItemResult,
   replayChallenge: ReplayChallenge,
@@ -179,13 +181,18 @@ async function replayedChallenge(
   const claimed = claimedHints(lesson, step, submitted);
   const recording = submitted.recordings[step];
   if (!recording) return challengeGrade(lesson, step, submitted, 'open', claimed);
-  const challenge = challengeOf(lesson, step);
-  const replay = await replayChallenge(challenge, recording);
+  const challenge = { ...challengeOf(lesson, step), ...(oldestEngine && { oldestEngine }) };
+  const tested = await replayChallenge(challenge, recording);
+  // The releases that could have made an assignment without `oldestEngine` had laxer failure tests.
+  const mayBeTrusted = !oldestEngine && submitted.work[step]?.solved && typeof tested !== 'string' && !tested.isSolved;
+  const untested = mayBeTrusted ? withoutFailureTest(challenge) : null;
+  const replay = untested ? await replayChallenge(untested, recording) : tested;
   if (typeof replay === 'string')
     return { ...challengeGrade(lesson, step, submitted, 'unreadable', claimed), failure: replay };
   // If the hint count was edited, the seal does not match and every hint counts, so editing gains nothing.
   const hints = replay.isSolved ? (replay.hints ?? challenge.hints) : claimed;
-  return { ...challengeGrade(lesson, step, submitted, replay.isSolved ? 'passed' : 'unmet', hints), replay };
+  const grade = challengeGrade(lesson, step, submitted, replay.isSolved ? 'passed' : 'unmet', hints);
+  return { ...grade, replay, ...(untested && grade.state === 'passed' && { isTestTrusted: true }) };
 }
 
 function challengeGrade(

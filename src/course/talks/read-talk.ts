@@ -29,7 +29,7 @@ const isLesson = (id: string): boolean =>
   outline.some(({ lessons }) => lessons.includes(id)) || MERGED_LESSONS.has(id) || incidentWithId(id) !== undefined;
 
 const frontMatterSchema = v.strictObject({
-  swarmscopeTalk: formatVersion(1, () => t`This talk was made with a different version of Swarmscope.`),
+  swarmscopeTalk: formatVersion([1], () => t`This talk was made with a different version of Swarmscope.`),
   title: name,
   about: v.optional(name, ''),
   address: v.optional(

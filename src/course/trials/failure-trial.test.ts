@@ -16,6 +16,10 @@ test.each([
   [`${CREATE} --label 'swarmscope.accept={"one-node": "cheap"}' redis:7`, '`accept`'],
   [`${CREATE} --container-label swarmscope.cluster=a redis:7`, '`cluster`'],
   [`${CREATE} --container-label swarmscope.exclusive=false redis:7`, '`exclusive`'],
+  [
+    `${CREATE} redis:7; docker service create -d --name job --mode replicated-job --label 'swarmscope.accept={"one-node": "cheap"}' alpine false`,
+    '`accept`',
+  ],
   [`${BUILD}; ${CREATE} own`, '`data`'],
 ])('%s does not survive', { timeout: 60_000 }, async (command, saw) => {
   const player = await LessonPlayer.begin(readMarkdownLesson(LESSON, 'trials'));
@@ -23,6 +27,7 @@ test.each([
   await player.pass(20);
   const verdict = await runTrial({ failureTest: 'survives' }, player.sandbox);
   expect(verdict).toEqual({ holds: false, saw: expect.stringContaining(saw) });
+  expect(await runTrial({ failureTest: 'passes' }, player.sandbox)).toEqual(verdict);
 });
 
 test.each([1, 2, 3, 4, 5])(

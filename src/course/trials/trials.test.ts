@@ -91,7 +91,7 @@ test.each([
   [{ keepsData: 'db', path: '/data' }, true, 'keeps its files'],
   [{ keepsData: 'cache', path: '/data' }, false, 'without its files in /data'],
   [{ keepsData: 'db', path: '/data', after: ['!power-off node2'] }, false, 'db does not come back.'],
-  [{ failureTest: 'passes' }, false, 'experiments fail'],
+  [{ failureTest: 'passes' }, false, 'found 1 error and 2 risks'],
 ])('%j', async (check, holds, saw) => {
   const { eventHash } = player.world;
   const isUnknown = /There is no service|not found/.test(saw) || undefined;

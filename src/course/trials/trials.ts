@@ -42,7 +42,7 @@ export async function runTrial(check: TrialCheck, original: Sandbox): Promise<Ve
     if ('inspect' in check) return await tryInspect(check, sandbox);
     if ('serves' in check) return await tryLoad(check, sandbox);
     if ('keepsData' in check) return await tryDataSurvival(check, sandbox);
-    return await ('after' in check ? tryActions(check, sandbox) : tryFailures(check, sandbox));
+    return await ('after' in check ? tryActions(check, sandbox) : tryFailures(sandbox));
   } catch (error) {
     if (error instanceof TrialFailure) return { holds: false, saw: error.message };
     const isExpected = error instanceof TrialError || error instanceof ImpossibleMove || error instanceof CallError;

@@ -1,4 +1,4 @@
-/** Formats the reason why a session ended. Events carry this text next to the code. */
+/** The error with which the daemon logs the end of a session. */
 import type { SessionEnd } from '../../protocol/reasons.ts';
 
 const TEXTS = {

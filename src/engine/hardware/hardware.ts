@@ -29,7 +29,6 @@ import { type FaultOrigins, faultOfDrop, noteOrigin } from './fault-origins.ts';
 import { holdBack } from './held-messages.ts';
 import { ownerOfExtraAddress } from './host-interfaces.ts';
 import { inputFailure } from './input-filter.ts';
-import { linkFailureText } from './link-failure.ts';
 import { endConnections, isStalled, restoreLink, type Stalls, stall } from './tcp-stalls.ts';
 
 export const DEFAULT_CPUS = 2;
@@ -96,7 +95,7 @@ export interface Envelope {
   arrives: Micros;
   cause: EventId;
   /** Set once the message is known to be lost. */
-  dropped: { at: Micros; reason: string; reasonCode: LinkFailure } | null;
+  dropped: { at: Micros; reasonCode: LinkFailure } | null;
   /** The details that the page shows besides the kind. */
   label: MessageLabel;
   /** True for routine traffic: its loss emits no trace event, and the page does not draw it. */
@@ -600,13 +599,11 @@ export class Hardware {
   }
 
   private drop(envelope: Envelope, reasonCode: LinkFailure, at: Micros): void {
-    const reason = linkFailureText(reasonCode);
-    envelope.dropped = { at, reason, reasonCode };
+    envelope.dropped = { at, reasonCode };
     if (!envelope.quiet) {
       this.kernel.emit('net.dropped', envelope.from, [`machine:${envelope.from}`, `machine:${envelope.to}`], {
         message: envelope.kind,
         to: envelope.to,
-        reason,
         reasonCode,
         fault: faultOfDrop(this, reasonCode, [envelope]),
       });

@@ -39,7 +39,6 @@ import type {
   Ready,
   Snapshot,
 } from '../raft/types.ts';
-import { rejectionFields } from '../raft/vote-rejection.ts';
 import type { RaftJoinRequest } from './messages.ts';
 import { stepAndExplain } from './raft-decision.ts';
 import { RaftExperiment } from './raft-experiment.ts';
@@ -680,18 +679,17 @@ export class RaftNode extends DaemonPart {
       });
       return;
     }
-    const refusal = message.reasonCode && rejectionFields(this.withHostName(message.reasonCode));
+    const refusal = message.reasonCode && this.withHostName(message.reasonCode);
     if (message.term === this.raft.state.term) {
       if (message.granted) this.state.grantedBy.push(envelope.from);
-      else if (refusal) this.state.refusals = [...this.state.refusals, { machine: envelope.from, ...refusal }];
+      else if (refusal) this.state.refusals = [...this.state.refusals, { machine: envelope.from, reasonCode: refusal }];
     }
     const payload = {
       voter: envelope.from,
       candidate: this.machine,
       term: message.term,
       granted: message.granted,
-      reason: refusal?.reason ?? null,
-      reasonCode: refusal?.reasonCode ?? null,
+      reasonCode: refusal ?? null,
     };
     this.kernel.begin('raft.vote', this.machine, [...objects], payload);
   }
@@ -791,7 +789,7 @@ function labelOf(message: Message): MessageLabel {
   switch (message.type) {
     case 'vote-reply':
     case 'pre-vote-reply':
-      return { term: message.term, ok: message.granted, note: message.reason };
+      return { term: message.term, ok: message.granted };
     case 'append':
       return { term: message.term, note: message.entries.length > 0 ? String(message.entries.length) : undefined };
     case 'append-reply':

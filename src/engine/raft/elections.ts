@@ -19,7 +19,7 @@ import {
   send,
 } from './roles.ts';
 import type { PreVoteReply, PreVoteRequest, RaftId, RequestResult, VoteReply, VoteRequest } from './types.ts';
-import { rejectionFields, type VoteRejection } from './vote-rejection.ts';
+import type { VoteRejection } from './vote-rejection.ts';
 
 /** Starts an election, unless this member may not lead now. `transfer`: the leader asked for it. */
 export function startElection(raft: RaftContext, transfer: boolean): RequestResult {
@@ -103,7 +103,7 @@ export function handleVoteRequest(raft: RaftContext, message: VoteRequest): stri
   const reason = voteRejection(raft, message);
   const reply = { type: 'vote-reply', from: config.id, to: message.from, term: state.term } as const;
   if (reason !== null) {
-    send(raft, { ...reply, granted: false, ...rejectionFields(reason) });
+    send(raft, { ...reply, granted: false, reasonCode: reason });
     return null;
   }
   state.vote = message.from;
@@ -142,7 +142,7 @@ export function handlePreVoteRequest(raft: RaftContext, message: PreVoteRequest)
       : { code: 'term-reached', term: message.term, current: state.term };
   const base = { type: 'pre-vote-reply', from: config.id, to } as const;
   if (reason === null) send(raft, { ...base, term: message.term, granted: true });
-  else send(raft, { ...base, term: state.term, granted: false, ...rejectionFields(reason) });
+  else send(raft, { ...base, term: state.term, granted: false, reasonCode: reason });
   return null;
 }
 

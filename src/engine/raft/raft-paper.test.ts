@@ -254,10 +254,11 @@ describe('5.2 leader election', () => {
       const node = memberWith({ term: 1, vote });
       expect(answer(node, from(asks, 1).voteRequest(0, 0))).toMatchObject({ type: 'vote-reply', granted, term: 1 });
       if (!granted)
-        expect(answer(node, from(asks, 1).voteRequest(0, 0))).toHaveProperty(
-          'reason',
-          `already voted for ${vote} in term 1`,
-        );
+        expect(answer(node, from(asks, 1).voteRequest(0, 0))).toHaveProperty('reasonCode', {
+          code: 'already-voted',
+          member: vote,
+          term: 1,
+        });
     },
   );
 
@@ -617,7 +618,11 @@ describe('5.4 safety', () => {
 
   test('5.4.1: a refusal names both logs', () => {
     const node = memberWith({ log: [6, 6, 6], term: 6 });
-    expect(answer(node, from('n2', 7).voteRequest(2, 6))).toHaveProperty('reason', 'log behind: (6,2) < (6,3)');
+    expect(answer(node, from('n2', 7).voteRequest(2, 6))).toHaveProperty('reasonCode', {
+      code: 'log-behind',
+      candidate: { term: 6, index: 2 },
+      voter: { term: 6, index: 3 },
+    });
   });
 
   test('5.4.1: a candidate that lacks a committed entry cannot win', () => {

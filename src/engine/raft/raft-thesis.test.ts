@@ -166,7 +166,13 @@ describe('thesis 9.6: pre-vote', () => {
   test('refused for a log that is behind', () => {
     const node = memberWith({ log: [1, 1] });
     node.raft.step({ type: 'pre-vote-request', from: 'n2', to: 'n1', term: 2, lastIndex: 1, lastTerm: 1 });
-    expect(node.workAll()).toMatchObject([{ granted: false, term: 1, reason: 'log behind: (1,1) < (1,2)' }]);
+    expect(node.workAll()).toMatchObject([
+      {
+        granted: false,
+        term: 1,
+        reasonCode: { code: 'log-behind', candidate: { term: 1, index: 1 }, voter: { term: 1, index: 2 } },
+      },
+    ]);
   });
 
   test('one with an older term is answered with the newer, so that a leader can be found', () => {

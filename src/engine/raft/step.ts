@@ -15,7 +15,6 @@ import { handleAppendReply, handleHeartbeatReply } from './replication.ts';
 import { becomeFollower, type RaftContext, send } from './roles.ts';
 import { handleTimeoutNow } from './transfer.ts';
 import type { AppendRequest, Heartbeat, InstallSnapshot, Message } from './types.ts';
-import { rejectionFields } from './vote-rejection.ts';
 
 /** Returns null, or the reason why the message had no effect. */
 export function step(raft: RaftContext, message: Message): string | null {
@@ -101,14 +100,15 @@ function handleFromLeader(raft: RaftContext, message: AppendRequest | Heartbeat 
  */
 function refuseStale(raft: RaftContext, message: Message): string | null {
   const { state, config } = raft;
-  const { reason, reasonCode } = rejectionFields({ code: 'stale-term', term: message.term, current: state.term });
+  const reasonCode = { code: 'stale-term', term: message.term, current: state.term } as const;
+  const reason = `stale term ${message.term} < ${state.term}`;
   const base = { from: config.id, to: message.from, term: state.term };
   switch (message.type) {
     case 'vote-request':
-      send(raft, { ...base, type: 'vote-reply', granted: false, reason, reasonCode });
+      send(raft, { ...base, type: 'vote-reply', granted: false, reasonCode });
       break;
     case 'pre-vote-request':
-      send(raft, { ...base, type: 'pre-vote-reply', granted: false, reason, reasonCode });
+      send(raft, { ...base, type: 'pre-vote-reply', granted: false, reasonCode });
       break;
     case 'heartbeat':
       send(raft, { ...base, type: 'heartbeat-reply' });

@@ -91,10 +91,6 @@ export interface VoteRequest extends MessageBase {
 export interface VoteReply extends MessageBase {
   readonly type: 'vote-reply';
   readonly granted: boolean;
-  /**
-   * The reason for a rejection, such as `already voted for X in term 7` or `log behind: (6,41) < (6,44)` (term, index).
-   */
-  readonly reason?: string;
   readonly reasonCode?: VoteRejection;
 }
 
@@ -109,7 +105,6 @@ export interface PreVoteRequest extends MessageBase {
 export interface PreVoteReply extends MessageBase {
   readonly type: 'pre-vote-reply';
   readonly granted: boolean;
-  readonly reason?: string;
   readonly reasonCode?: VoteRejection;
 }
 

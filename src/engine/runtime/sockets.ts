@@ -35,7 +35,6 @@ export interface PacketDrop {
   readonly machine: string;
   readonly room: PacketStage;
   readonly reason: DropReason;
-  readonly detail: string;
   readonly detailCode?: DropDetail;
 }
 

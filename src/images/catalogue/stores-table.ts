@@ -53,8 +53,6 @@ export interface StoreImage {
   moves?: readonly string[];
   /** A transaction log apart from the data. `unless` is a setting with which the default `folder` does not apply. */
   log?: { moves: readonly string[]; folder?: string; unless?: RegExp };
-  /** Results have been scored without this entry, so a lesson's goal does not know it. */
-  isUngraded?: true;
   /** The paths of its configuration. */
   files?: RegExp;
   /** Without such a setting it is no store. */
@@ -177,7 +175,6 @@ export const STORE_IMAGES: readonly StoreImage[] = [
     image: /timescaledb-ha/,
     folders: ['/home/postgres/pgdata/data'],
     volume: '/home/postgres/pgdata',
-    isUngraded: true,
   },
   {
     ...POSTGRES,

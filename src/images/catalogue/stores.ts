@@ -26,9 +26,6 @@ export interface Store {
   logFolder?: string;
   /** The volumes that the real image declares for its data, where the simulated one may lack them. */
   imageVolumes?: readonly string[];
-  isUngraded?: true;
-  /** Results have been scored while its folder was unknown. */
-  isFolderUngraded?: true;
   isExclusive: boolean;
   /** Nothing says that its data is meant to last. */
   isCache: boolean;
@@ -122,8 +119,6 @@ function knownStore(container: Container, readFiles: () => MountedTexts | null):
     family: image.family,
     ...place,
     ...(place.folder && PLAIN_PATH.test(logFolder) && !isWithin(logFolder, place.folder) && { logFolder }),
-    ...(unwrapped && { isFolderUngraded: true }),
-    ...(image.isUngraded && { isUngraded: true }),
     isExclusive: true,
     isCache,
     ...(isCache && has(image.cache ?? image.volatile) && { isVolatile: true }),

@@ -106,34 +106,15 @@ test.each(verdicts)(
   },
 );
 
-test.each(['pg-twins', 'pg-typo', 'never-up-nginx', 'ten-minutes', 'slow-start'])(
-  "a lesson's goal that %s has met stays met, so that a result keeps its score",
-  async (id) => {
-    const { port } = await openStack(verdicts.find((one) => one.id === id).stack);
-    const { verdict } = await port.call({ call: 'try', check: { failureTest: 'passes' } });
-    expect(verdict).toMatchObject({ holds: true });
-  },
-);
-
 test.each([
-  'postgres-latest-old-folder',
-  'redis-on-every-node',
-  'zookeeper-without-its-log',
-  'timescale-ha-wrong-folder',
-  'proxy-blind',
-  'several-redis-primaries',
-  'kafka-parent-folder',
-])('a result in which %s has survived keeps its score', async (id) => {
-  // A goal allows no acceptance, so shared storage takes the place of the pin.
+  ['passes', 'pg-twins'],
+  ['survives', 'postgres-latest-old-folder'],
+])("a lesson's goal `failureTest: %s` fails %s, as the page's test does", async (failureTest, id) => {
   const { stack } = verdicts.find((one) => one.id === id);
-  const unpinned = stack.replace(/.*(node\.hostname|x-swarmscope|accept).*\n/g, '');
-  const { port } = await openStack(
-    unpinned === stack
-      ? stack
-      : unpinned.replace(/data:\n$/, 'data: { driver_opts: { type: nfs, o: addr=nas, device: ":/a" } }'),
-  );
-  const { verdict } = await port.call({ call: 'try', check: { failureTest: 'survives' } });
-  expect(verdict).toMatchObject({ holds: true });
+  const { port } = await openStack(stack.replace(/.*(x-swarmscope|accept).*\n/g, ''));
+  const { verdict } = await port.call({ call: 'try', check: { failureTest } });
+  const { report } = await port.call({ call: 'failure-test' });
+  expect(verdict).toEqual({ holds: false, saw: expect.stringContaining(report.lead) });
 });
 
 test('a folder is judged without its override file, as docker stack deploy runs it', { timeout: 60_000 }, async () => {

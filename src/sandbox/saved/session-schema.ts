@@ -10,52 +10,16 @@ import { EARLIER_RULES } from '../../protocol/earlier-rules.ts';
 import { isFaultKind } from '../../protocol/fault-checks.ts';
 import { FIREWALL_OPTIONS, UFW_ACTIONS } from '../../protocol/firewall.ts';
 import { SWARM_PARTS } from '../../protocol/host-files.ts';
-import { ASSUMPTION_KINDS } from '../../protocol/import.ts';
 import { pageNoteSchema } from '../../protocol/page-note-schema.ts';
-import { MAX_DECISIONS, MAX_DRAW_POSITION } from '../../protocol/replay.ts';
-import { EXAMPLE_NAMES, MAX_HOSTS, UPDATE_STATES } from '../../protocol/start.ts';
+import { decisionsSchema as decisions, startSchema, stringRecord } from '../../protocol/start-schema.ts';
 import { jsonObject } from '../../protocol/untrusted.ts';
 import { screenSchema } from '../../protocol/what-if-schema.ts';
 
-const MAX_REPLICAS = 50_000;
-
 const numberUpTo = (max = Number.MAX_SAFE_INTEGER) => v.pipe(v.number(), v.minValue(0), v.maxValue(max));
 const count = (max?: number) => v.pipe(numberUpTo(max), v.integer());
-/** Unlike `v.record`, this rejects arrays and also checks the values of keys such as `constructor`. */
-const valuesOf = (values: v.GenericSchema<unknown[]>) =>
-  v.pipe(
-    jsonObject,
-    v.transform((object) => Object.values(object)),
-    values,
-  );
 
 const time = numberUpTo();
 const name = v.string();
-
-/**
- * A decision is a recorded random outcome, such as who wins an election. This checks those of one topic, by subject.
- * `max` bounds the numbers among them.
- */
-const topic = (max?: number) =>
-  v.pipe(
-    valuesOf(v.array(v.array(v.union([count(max), name])))),
-    v.check((subjects) => subjects.flat().length <= MAX_DECISIONS),
-  );
-const timesTopic = topic();
-const positionsTopic = topic(MAX_DRAW_POSITION);
-
-/** Decisions by topic. Their numbers are positions in a random stream, except under `leader`, where they are times. */
-const decisions = v.pipe(
-  jsonObject,
-  v.maxEntries(2 * MAX_HOSTS),
-  v.check((topics) =>
-    Object.entries(topics).every(
-      ([key, subjects]) => !(key in Object.prototype) && v.is(key === 'leader' ? timesTopic : positionsTopic, subjects),
-    ),
-  ),
-);
-
-const summaryTable = valuesOf(v.array(v.string()));
 
 const outcome = v.object({
   engine: numberUpTo(),
@@ -64,115 +28,16 @@ const outcome = v.object({
   summary: v.optional(
     v.object({
       leader: v.nullable(name),
-      nodes: summaryTable,
-      services: summaryTable,
-      tasks: summaryTable,
+      nodes: stringRecord,
+      services: stringRecord,
+      tasks: stringRecord,
       digest: v.string(),
     }),
   ),
 });
 
-const service = v.object({
-  name,
-  image: v.string(),
-  replicas: v.optional(numberUpTo(MAX_REPLICAS)),
-  publish: v.optional(v.array(v.object({ published: numberUpTo(65_535), target: numberUpTo(65_535) }))),
-});
-
 const path = v.pipe(v.string(), v.startsWith('/'));
-const paths = v.array(path);
 const texts = v.array(v.string());
-
-const host = v.object({
-  name,
-  address: v.pipe(v.string(), v.regex(/^\d+(\.\d+){3}$/)),
-  resources: v.optional(v.array(v.object({ kind: v.string(), value: v.union([count(), v.string()]) }))),
-  nodeId: v.optional(v.string()),
-  exports: v.optional(paths),
-});
-
-const provisions = v.object({
-  paths: v.optional(
-    v.pipe(
-      jsonObject,
-      v.check((texts) => v.is(paths, Object.keys(texts))),
-      valuesOf(v.array(v.nullable(v.string()))),
-    ),
-  ),
-  sharedPaths: v.optional(paths),
-  sharedVolumes: v.optional(v.array(v.string())),
-  fileServers: v.optional(texts),
-  volumePlugins: v.optional(v.array(v.object({ name: v.string(), shared: v.boolean() }))),
-  images: v.optional(texts),
-  logPlugins: v.optional(texts),
-});
-
-const textsByKey = valuesOf(v.array(v.string()));
-
-const imported = v.object({
-  name,
-  stackFiles: texts,
-  ownFiles: texts,
-  assumptions: v.array(
-    v.object({
-      ...v.entriesFromList(['id', 'name', 'value'], v.string()),
-      kind: v.picklist(ASSUMPTION_KINDS),
-      options: v.optional(texts),
-      services: texts,
-    }),
-  ),
-  request: v.object({
-    text: v.optional(v.string()),
-    name: v.optional(v.string()),
-    stackName: v.optional(v.string()),
-    nodes: v.optional(v.object({ managers: count(), workers: count() })),
-    seed: v.optional(v.pipe(v.number(), v.safeInteger())),
-    choices: v.optional(textsByKey),
-  }),
-});
-
-const update = v.object({
-  previousSpec: v.optional(jsonObject),
-  status: v.optional(v.object({ state: v.picklist(UPDATE_STATES), message: v.string() })),
-  outdated: v.optional(
-    v.object({
-      spec: jsonObject,
-      reached: v.array(v.object({ slot: v.union([count(), name]), keepsOld: v.boolean() })),
-    }),
-  ),
-  failure: v.optional(
-    v.union([
-      v.object({ is: v.picklist(['missing-image', 'unhealthy']) }),
-      v.object({ is: v.literal('exit'), code: count(255) }),
-    ]),
-  ),
-});
-
-const request = v.object({ method: v.literal('POST'), path: v.string(), body: jsonObject, update: v.optional(update) });
-
-const start = v.pipe(
-  v.object({
-    name: v.string(),
-    title: v.string(),
-    seed: v.pipe(v.number(), v.safeInteger()),
-    profile: v.picklist(['docker', 'paper']),
-    hosts: v.pipe(v.array(host), v.maxLength(MAX_HOSTS), v.nonEmpty()),
-    managers: numberUpTo(),
-    workers: numberUpTo(),
-    services: v.array(service),
-    requests: v.optional(v.array(request)),
-    standIns: v.optional(v.array(v.string())),
-    prebuilt: v.optional(v.boolean()),
-    subnetSize: v.optional(v.pipe(numberUpTo(29), v.minValue(8))),
-    example: v.optional(v.picklist(EXAMPLE_NAMES)),
-    provisions: v.optional(provisions),
-    files: v.optional(textsByKey),
-    imported: v.optional(imported),
-    decisions: v.optional(decisions),
-    watched: v.optional(v.never()),
-  }),
-  v.check(({ hosts, managers, workers }) => managers + workers <= hosts.length && (managers > 0 || workers === 0)),
-);
 
 const earlier = v.array(v.picklist(EARLIER_RULES));
 
@@ -188,7 +53,7 @@ const run = {
 
 export const sessionSchema = v.object({
   ...run,
-  start,
+  start: startSchema,
   earlier: v.optional(earlier),
   branches: v.optional(v.array(v.unknown())),
   branch: v.optional(v.pipe(count(), v.minValue(1))),

@@ -7,12 +7,11 @@ import type { Start } from '../../protocol/start.ts';
 import type { ProxiedRoute, WebRoute } from '../../protocol/web-route.ts';
 import { SECOND, Trial, type TrialPlatform } from '../../sandbox/copy/trial.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
-import { CURRENT } from '../failure-test/criteria.ts';
 import { findRoutes } from '../failure-test/routes.ts';
 import { canProxy, isDataStore, mayHaveProxy, webPortsOf } from './service-roles.ts';
 
 /** The user waits for the probes, so there are fewer than in the failure test. */
-const CRITERIA = { ...CURRENT, mostAddresses: 20 };
+const MOST_ADDRESSES = 20;
 const LONGEST_START_SECONDS = 60;
 /** Traefik reads the services this often. */
 const DISCOVERY_INTERVAL = 15 * SECOND;
@@ -42,7 +41,7 @@ async function waitUntilStarted(trial: Trial): Promise<Trial> {
 /** Returns the routes whose request went on from the published service (the proxy) to another one. */
 async function routesIn(trial: Trial, { files = {} }: Start): Promise<ProxiedRoute[]> {
   const services = new Map(trial.world.snapshot().services.map((service) => [service.id, service]));
-  const routes = await findRoutes(trial, Object.values(files), CRITERIA);
+  const routes = await findRoutes(trial, Object.values(files), MOST_ADDRESSES);
   return routes.flatMap(({ serviceId: proxy, port, host, path, tls, dialled }) => {
     const application = applicationIn([proxy, ...dialled.keys()].flatMap((id) => services.get(id) ?? []))?.id;
     return application && application !== proxy ? { route: { port, host, path, tls }, proxy, application } : [];

@@ -7,7 +7,7 @@ import { type StartUpdate, UPDATE_STATES } from '../../protocol/start.ts';
 import { type Fields, inner, list, number, text, texts, time } from '../../protocol/untrusted.ts';
 
 /** Its specs are still those of the original. */
-export type ImportedUpdate = StartUpdate<Fields>;
+export type ImportedUpdate = StartUpdate;
 
 type Outdated = NonNullable<ImportedUpdate['outdated']>;
 

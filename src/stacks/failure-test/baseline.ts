@@ -12,7 +12,6 @@ import type { NodeView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
-import type { Criteria } from './criteria.ts';
 import { type Marker, writeMarkers, writtenMarkers } from './data-markers.ts';
 import { observer, STEP } from './observe.ts';
 import { findRoutes, isBroken, type Route, works } from './routes.ts';
@@ -21,7 +20,6 @@ import { startPlan } from './start-plan.ts';
 import { readSubjects, type Subject } from './subjects.ts';
 
 export interface TestSettings {
-  criteria: Criteria;
   start: Start;
   places: StackPlaces;
   maxOutage: number;
@@ -52,13 +50,13 @@ const SLOW_START = 120 * SECOND;
 
 /** Throws `CallError` if the cluster cannot be tested. */
 export async function prepareBaseline(trial: Trial, settings: TestSettings): Promise<Baseline> {
-  const { start, places, criteria } = settings;
+  const { start, places } = settings;
   const { world } = trial;
   downgradeVisitors(trial);
   stopWebClients(trial);
   // Runs the copy until its services are up, or are known to stay short of tasks.
   const earlier = world.snapshot();
-  const checkSettled = observer(trial, { plan: startPlan(), judges: () => true, loads: new Map(), earlier, criteria });
+  const checkSettled = observer(trial, { plan: startPlan(), judges: () => true, loads: new Map(), earlier });
   let settled = null;
   while (!settled) {
     await trial.advance(STEP);
@@ -70,11 +68,11 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
     );
   // Writes the markers, and probes the published ports.
   const paths = Object.keys(start.files ?? {}).map(homePath);
-  const written = writeMarkers(trial, criteria, (folder) => paths.some((path) => path.startsWith(`${folder}/`)));
+  const written = writeMarkers(trial, (folder) => paths.some((path) => path.startsWith(`${folder}/`)));
   await trial.advance(SECOND);
-  const probed = await awaitRoutes(trial, settings);
+  const probed = await awaitRoutes(trial, start);
   const snapshot = world.snapshot();
-  const subjects = readSubjects(trial, places.nameOf, criteria);
+  const subjects = readSubjects(trial, places.nameOf);
   const broken = new Set(settled.short.map(({ service }) => service.id));
   const services = subjects.filter(({ id, live }) => !broken.has(id) && live.length > 0);
   if (broken.size === 0 && services.length === 0)
@@ -116,15 +114,14 @@ function stopWebClients(trial: Trial): void {
 /**
  * Finds the routes, waiting if that makes more work. Without a health check, a task runs before its program listens.
  */
-async function awaitRoutes(trial: Trial, settings: TestSettings): Promise<Route[]> {
-  const { start, criteria } = settings;
+async function awaitRoutes(trial: Trial, start: Start): Promise<Route[]> {
   const files = Object.values(start.files ?? {});
   const copy = trial.freeze();
-  const routes = await findRoutes(copy(), files, criteria);
-  if (!criteria.awaitsSlowStarts || routes.every(works)) return routes;
+  const routes = await findRoutes(copy(), files);
+  if (routes.every(works)) return routes;
   const later = copy();
   await later.advance(SLOW_START);
-  const more = await findRoutes(later, files, criteria);
+  const more = await findRoutes(later, files);
   if (more.filter(works).length <= routes.filter(works).length) return routes;
   await trial.advance(SLOW_START);
   return more;

@@ -8,9 +8,8 @@ import type { ContainerInspect, MountPoint } from '../../docker/engine-api.ts';
 import type { ArchiveEntry } from '../../lib/archive.ts';
 import { isWithin } from '../../protocol/host-files.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
-import type { Criteria } from './criteria.ts';
 import { type LiveTask, placeOf, standingsOf } from './standing.ts';
-import { inspect, judgedStore, type Subject, storeIn } from './subjects.ts';
+import { inspect, type Subject, storeIn } from './subjects.ts';
 
 export interface Marker {
   serviceId: string;
@@ -58,10 +57,10 @@ const LASTING = /(kafka|kraft|combined)-logs|letsencrypt|acme/;
 const fileOf = ({ serviceId, place }: Marker): string => `${MARKER_PREFIX}${serviceId}-${place}`;
 
 /** `isGiven` tells a host folder that came with the stack's files, which holds configuration or code. */
-export function writeMarkers(trial: Trial, criteria: Criteria, isGiven: (path: string) => boolean): Marker[] {
+export function writeMarkers(trial: Trial, isGiven: (path: string) => boolean): Marker[] {
   const tasks = [...standingsOf(trial.world.snapshot()).values()].flatMap(({ live }) => live);
   return tasks.flatMap((task) =>
-    markersOf(trial, task, criteria, isGiven).map((marker) => {
+    markersOf(trial, task, isGiven).map((marker) => {
       writeMarker(trial, task, marker);
       return marker;
     }),
@@ -79,23 +78,22 @@ function writeMarker(trial: Trial, { machine, container }: LiveTask, marker: Mar
 }
 
 /** Returns a marker for each mount of the task that may hold data, and for a store's data that no mount keeps. */
-function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (path: string) => boolean): Marker[] {
-  const { readsSettings, judgesMountsByPath, checksTransactionLogs, knowsImageVolumes } = criteria;
+function markersOf(trial: Trial, task: LiveTask, isGiven: (path: string) => boolean): Marker[] {
   const details = inspect(trial, task);
-  if (!details || (readsSettings && behaviourOf(details.Config.Labels ?? {}).data === 'none')) return [];
+  if (!details || behaviourOf(details.Config.Labels ?? {}).data === 'none') return [];
   const { machine: node } = task;
   const volumes = trial.world.snapshot().machines.find(({ name }) => name === node)?.volumes ?? [];
   const sharedPaths = trial.world.start.provisions?.sharedPaths ?? [];
-  const store = judgedStore(trial, task, criteria);
+  const store = storeIn(trial, task);
   const [folder, mounts] = [store?.folder, details.Mounts ?? []];
   // Finds a volume that the real image declares at or above `path`, and that hides the mount of a parent folder.
   const hidingVolume = (path: string): Pick<Marker, 'target' | 'onlyIn'> | undefined => {
-    const target = knowsImageVolumes ? store?.imageVolumes?.find((one) => isWithin(path, one)) : undefined;
+    const target = store?.imageVolumes?.find((one) => isWithin(path, one));
     const mount = mountOf(path, details);
     return target && mount && !isWithin(mount.Destination, target) ? { target, onlyIn: task.container.id } : undefined;
   };
   const dataMount = folder && !hidingVolume(folder) ? mountOf(folder, details) : undefined;
-  const log = checksTransactionLogs ? store?.logFolder : undefined;
+  const log = store?.logFolder;
   const logMount = log && !hidingVolume(log) ? mountOf(log, details) : undefined;
   // The store's data folder must outlive the task, unless the store is a cache, or a mount for data below that folder
   // suggests that the server was told to use that instead.
@@ -114,13 +112,13 @@ function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (p
     const volume = volumes.find(({ name }) => name === Name);
     const isDataMount = mount === dataMount;
     const isLog = mount === logMount && !isDataMount;
-    const isData = isDataMount || isLog || (judgesMountsByPath && LASTING.test(target));
+    const isData = isDataMount || isLog || LASTING.test(target);
     // Skips what cannot hold lasting data: read-only and in-memory mounts, system paths and the stack's own files,
     // anonymous volumes without such data, and folders whose names suggest logs, caches or settings.
     if (!RW || (Type !== 'bind' && (!volume || volume.mounts === 'tmpfs'))) return [];
     if (!volume && !isData && (SYSTEM_PATH.test(Source) || isGiven(Source))) return [];
     if (volume?.anonymous && (store ? !((isDataMount || isLog) && mustLast) : volume.empty)) return [];
-    if (judgesMountsByPath && !isData && (DISPOSABLE.test(target) || (!volume && SETTINGS.test(target)))) return [];
+    if (!isData && (DISPOSABLE.test(target) || (!volume && SETTINGS.test(target)))) return [];
     return {
       ...common,
       kind: !volume ? 'bind' : volume.anonymous ? 'anonymous' : 'named',

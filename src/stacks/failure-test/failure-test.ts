@@ -8,7 +8,6 @@ import { CallError } from '../../protocol/call-error.ts';
 import type { FailureReport } from '../../protocol/failure-test.ts';
 import { firstCopy, unlessCancelled } from '../../sandbox/copy/run-copies.ts';
 import { prepareBaseline } from './baseline.ts';
-import { CURRENT } from './criteria.ts';
 import { plansFor } from './experiments/table.ts';
 import { acceptancesOf, problemsOf, withVerdict } from './problems.ts';
 import { type FixedFiles, tryRemedies } from './remedies/try-remedies.ts';
@@ -32,7 +31,7 @@ const MAX_OUTAGE_SECONDS = 120;
 export const runFailureTest = (options: TestOrder): Promise<TestResult | null> => unlessCancelled(runAll(options));
 
 async function runAll(options: TestOrder): Promise<TestResult> {
-  const { world, start, disk, platform, criteria = CURRENT, failOn = 'risk', onProgress, isCancelled } = options;
+  const { world, start, disk, platform, failOn = 'risk', onProgress, isCancelled } = options;
   const trial = firstCopy(world, platform, isCancelled);
   const snapshot = world.snapshot();
   const { services, quorum, nodes, machines, seed, now } = snapshot;
@@ -42,13 +41,8 @@ async function runAll(options: TestOrder): Promise<TestResult> {
   // The total is an estimate until the experiments are planned.
   onProgress({ done: 0, total: 2 * nodes.length + 4 * services.length, title: startPlan().title });
   const places = new StackPlaces(start, disk, snapshot);
-  const maxOutage = criteria.limitsOutages ? (options.maxOutage ?? MAX_OUTAGE_SECONDS) : Infinity;
-  const baseline = await prepareBaseline(trial, {
-    start,
-    places,
-    criteria,
-    maxOutage,
-  });
+  const maxOutage = options.maxOutage ?? MAX_OUTAGE_SECONDS;
+  const baseline = await prepareBaseline(trial, { start, places, maxOutage });
   const plans = plansFor(baseline);
   const outcomes = await runExperiments(plans, baseline, (done, title) =>
     onProgress({ done, total: plans.length, title }),

@@ -9,7 +9,6 @@ import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
-import type { Criteria } from './criteria.ts';
 import type { Plan } from './plan.ts';
 import { REQUEST_TIMEOUT_MS, type Route } from './routes.ts';
 import { type Standing, standingsOf } from './standing.ts';
@@ -35,7 +34,6 @@ export interface Watch {
   loads: ReadonlyMap<number, Route>;
   /** The cluster before the fault. */
   earlier: Snapshot;
-  criteria: Criteria;
 }
 
 export const STEP = SECOND / 2;
@@ -53,14 +51,14 @@ export const TASK_PATIENCE = 900 * SECOND;
 
 /** Call the result after every `STEP`. It returns null until the experiment is over. */
 export function observer(trial: Trial, watch: Watch): (current: Snapshot) => Observation | null {
-  const { plan, criteria } = watch;
+  const { plan } = watch;
   const { world } = trial;
   const began = world.now;
   let snapshot = watch.earlier;
   const oldTaskIds = new Set(snapshot.tasks.map(({ id }) => id));
   const quiet = plan.isBaseline ? QUIET_AT_START : QUIET;
   const steps = plan.followUp?.(trial);
-  const measure = trafficMeter(watch.loads, criteria.countsRejections);
+  const measure = trafficMeter(watch.loads);
   /** A task in a slot that has had none so far is progress. A crash loop is not. */
   const filled = new Set<string>();
   const stopped = new Map<string, Micros>();
@@ -74,7 +72,7 @@ export function observer(trial: Trial, watch: Watch): (current: Snapshot) => Obs
     snapshot = withLastKnown(current, snapshot);
     const { now } = snapshot;
     const isActing = steps?.next().done === false;
-    const standings = [...standingsOf(snapshot, criteria).values()].filter(({ service }) => watch.judges(service.id));
+    const standings = [...standingsOf(snapshot).values()].filter(({ service }) => watch.judges(service.id));
     const short = standings.filter((standing) => isShort(standing, watch, snapshot));
     const traffic = measure(snapshot);
     // A proxy that has lost one of many backends fails only now and then.
@@ -112,7 +110,7 @@ export function observer(trial: Trial, watch: Watch): (current: Snapshot) => Obs
     diagnosedAt = now;
     // After a restart of everything, the diagnosis still remembers the time without managers.
     if (plan.kind === 'restart' && !plan.hasTakenEffect?.(snapshot)) return null;
-    if (criteria.awaitsRetries && now - progressAt < STUCK_FOR) return null;
+    if (now - progressAt < STUCK_FOR) return null;
     const { findings } = diagnose(world, current);
     return short.every(({ service }) => isStuck(service.id, findings, now)) ? observation : null;
   };
@@ -123,14 +121,13 @@ function withLastKnown(snapshot: Snapshot, { services, tasks }: Snapshot): Snaps
   return snapshot.services.length > 0 ? snapshot : { ...snapshot, services, tasks };
 }
 
-function isShort(standing: Standing, { plan, earlier, criteria }: Watch, snapshot: Snapshot): boolean {
+function isShort(standing: Standing, { plan, earlier }: Watch, snapshot: Snapshot): boolean {
   const { service, live, wanted } = standing;
   if (plan.isShort && plan.serviceId === service.id) return plan.isShort(standing);
   if (service.mode !== 'global') return live.length < wanted;
   // Its desired count leaves out the nodes on which it is not restarted.
   const leftBefore = earlier.services.find(({ id }) => id === service.id)?.left ?? 0;
-  if (criteria.countsAbandonedNodes && !plan.isBaseline && !plan.lostNodes && (service.left ?? 0) > leftBefore)
-    return true;
+  if (!plan.isBaseline && !plan.lostNodes && (service.left ?? 0) > leftBefore) return true;
   // A global service wants no task on a node that is gone, but it has to run somewhere.
   const isGone = (name: string | null): boolean => snapshot.machines.some((one) => one.name === name && !one.power);
   const lost = snapshot.tasks.filter(

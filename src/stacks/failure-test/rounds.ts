@@ -27,7 +27,7 @@ export function relations({ snapshot, subjects, routes }: Baseline): (a: string,
 }
 
 export function roundsOf(plans: readonly Plan[], baseline: Baseline): Plan[][] {
-  const width = baseline.criteria.sharesCopies ? Math.ceil(baseline.services.length / COPIES) : 1;
+  const width = Math.ceil(baseline.services.length / COPIES);
   const areRelated = relations(baseline);
   const goTogether = (a: Plan, b: Plan): boolean =>
     a.kind === b.kind &&

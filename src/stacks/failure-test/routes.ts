@@ -7,7 +7,6 @@ import type { CallResult, LoadOrder } from '../../protocol/network-call.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import type { Baseline } from './baseline.ts';
-import type { Criteria } from './criteria.ts';
 import { managerOf, type Standing, standingsOf } from './standing.ts';
 
 export interface Route {
@@ -34,6 +33,8 @@ export interface Route {
 type Address = Pick<Route, 'host' | 'path'>;
 
 const ROOT: Address = { host: 'localhost', path: '/' };
+/** How many combinations of a host and a path are tried. */
+const MOST_ADDRESSES = 200;
 const MOST_NODES_TRIED = 3;
 /** Each route is a load generator, of which saved work holds a limited number. */
 export const MOST_ROUTES = 24;
@@ -80,18 +81,22 @@ export const isBroken = ({ status, isRefused = false, misses }: Route): boolean 
   isRefused || misses !== undefined || (status ?? 0) >= 500;
 
 /** `files` are the texts that a proxy's configuration may be among. The trial is used up. */
-export async function findRoutes(trial: Trial, files: readonly string[], criteria: Criteria): Promise<Route[]> {
+export async function findRoutes(
+  trial: Trial,
+  files: readonly string[],
+  mostAddresses = MOST_ADDRESSES,
+): Promise<Route[]> {
   const snapshot = trial.world.snapshot();
   const configs = trial.get<{ Spec: { Data?: string } }[]>(managerOf(snapshot), '/configs') ?? [];
   const texts = [...configs.map(({ Spec }) => decodeBase64Text(Spec.Data ?? '') ?? ''), ...files];
   const services = trial.get<Service[]>(managerOf(snapshot), '/services') ?? [];
   const asked = new Map(snapshot.services.map(({ id, labels = {} }) => [id, labels]));
   // A rule on the containers asks for a route too, although Traefik's swarm provider does not read it.
-  if (criteria.checksContainerRules && !mayUseDockerProvider(services, texts))
+  if (!mayUseDockerProvider(services, texts))
     for (const { ID, Spec } of services)
       if (hasRulesOnlyOnContainers(Spec)) asked.set(ID, { ...Spec.TaskTemplate.ContainerSpec?.Labels, ...Spec.Labels });
   const labels = [...asked.values()].flatMap((own) => Object.entries(own));
-  const addresses = addressesIn(labels, texts).slice(0, criteria.mostAddresses);
+  const addresses = addressesIn(labels, texts).slice(0, mostAddresses);
   const routes: Route[] = [];
   const throughTraefik: Route[] = [];
   for (const { service, live } of standingsOf(snapshot).values()) {
@@ -120,16 +125,15 @@ export async function findRoutes(trial: Trial, files: readonly string[], criteri
             if (route.status !== null && addsTo(found, route)) found.push(route);
           }
       // HAProxy answers 503 where other servers answer 404, and nobody has asked for the root.
-      const isUnrouted =
-        criteria.excusesUnroutedRoot && found[0]!.status === 503 && found[0]!.reaches.size === 1 && found.some(works);
+      const isUnrouted = found[0]!.status === 503 && found[0]!.reaches.size === 1 && found.some(works);
       own.push(...found.slice(Number(isUnrouted)));
     }
     const isRefused = !first.container.standIn && own.every((route) => route.isRefused);
     routes.push(...own.map((route) => ({ ...route, isRefused })));
   }
-  if (criteria.checksServiceRules) routes.push(...deadRoutes(snapshot, asked, throughTraefik, routes));
+  routes.push(...deadRoutes(snapshot, asked, throughTraefik, routes));
   const isDeep = (route: Route): number => Number(route.reaches.size > 1);
-  return routes.sort((a, b) => isDeep(b) - isDeep(a)).slice(0, criteria.keepsAllRoutes ? undefined : MOST_ROUTES);
+  return routes.sort((a, b) => isDeep(b) - isDeep(a));
 }
 
 /** The probes know the address only of a rule that has nothing but hosts and paths. */

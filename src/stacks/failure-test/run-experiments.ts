@@ -53,7 +53,7 @@ export async function runExperiments(
 }
 
 async function runRound(plans: readonly Plan[], baseline: Baseline, outcomes: Map<Plan, Outcome>): Promise<void> {
-  const { markers, broken, criteria } = baseline;
+  const { markers, broken } = baseline;
   const trial = baseline.copy();
   const { world } = trial;
   const loads = plans.map(
@@ -69,7 +69,7 @@ async function runRound(plans: readonly Plan[], baseline: Baseline, outcomes: Ma
     const scope = plans.length > 1 ? withCallers(plan.serviceId!, earlier) : null;
     const judges = (id: string): boolean => plan.isBaseline ?? (!broken.has(id) && (scope?.has(id) ?? true));
     plan.act(trial);
-    return { plan, judges, look: observer(trial, { plan, judges, loads: loads[at]!, earlier, criteria }) };
+    return { plan, judges, look: observer(trial, { plan, judges, loads: loads[at]!, earlier }) };
   });
   while (plans.some((plan) => !outcomes.has(plan))) {
     await trial.advance(STEP);

@@ -5,7 +5,6 @@
 import { assessTasks } from '../../diagnosis/assessment/assess.ts';
 import { cached } from '../../lib/cached.ts';
 import type { ContainerView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
-import { CURRENT } from './criteria.ts';
 
 export interface LiveTask {
   task: TaskView;
@@ -33,12 +32,11 @@ export const taskInPlaceOf = (old: LiveTask, snapshot: Snapshot): LiveTask | und
 const counted = new WeakMap<Snapshot, ReadonlyMap<string, Standing>>();
 
 /** By service id. Jobs are left out, because they are not meant to keep running. */
-export function standingsOf(snapshot: Snapshot, { countsUnhealthyExits } = CURRENT): ReadonlyMap<string, Standing> {
-  if (!countsUnhealthyExits) return count(snapshot, false);
-  return cached(counted, snapshot, () => count(snapshot, true));
+export function standingsOf(snapshot: Snapshot): ReadonlyMap<string, Standing> {
+  return cached(counted, snapshot, () => count(snapshot));
 }
 
-function count(snapshot: Snapshot, countsUnhealthyExits: boolean): Map<string, Standing> {
+function count(snapshot: Snapshot): Map<string, Standing> {
   const { services, tasks, machines } = snapshot;
   const standings = new Map<string, Standing>();
   for (const service of services)
@@ -56,7 +54,7 @@ function count(snapshot: Snapshot, countsUnhealthyExits: boolean): Map<string, S
   for (const task of tasks) {
     const standing = standings.get(task.serviceId ?? '');
     if (!standing) continue;
-    if (task.state === 'complete' && task.successor === null && !(countsUnhealthyExits && wasUnhealthy(task)))
+    if (task.state === 'complete' && task.successor === null && !wasUnhealthy(task))
       finished.set(standing, (finished.get(standing) ?? 0) + 1);
     const { isConfirmed, live } = assessed.get(task.id)!;
     if (isConfirmed && live && task.machine && live.container.health !== 'unhealthy')

@@ -6,7 +6,6 @@ import type { ContainerInspect, Service, ServiceSpec } from '../../docker/engine
 import type { Store } from '../../images/catalogue/stores.ts';
 import type { NodeView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
-import type { Criteria } from './criteria.ts';
 import { readStore } from './read-store.ts';
 import { type LiveTask, managerOf, type Standing, standingsOf } from './standing.ts';
 
@@ -40,19 +39,11 @@ export function storeIn(trial: Trial, task: LiveTask): Store | null {
   return details && readStore(trial, task.machine, details);
 }
 
-/** Returns the task's store if these criteria know it. */
-export function judgedStore(trial: Trial, task: LiveTask, criteria: Criteria): Store | null {
-  const store = criteria.readsStores ? storeIn(trial, task) : null;
-  if (!store || criteria.knowsUngradedStores) return store;
-  if (store.isUngraded) return null;
-  return store.isFolderUngraded ? { ...store, folder: null, mountAt: null } : store;
-}
-
 /** Returns the image without the digest that Docker has added. */
 export const writtenImage = ({ spec, service }: Subject): string =>
   spec.Labels?.['com.docker.stack.image'] ?? service.image.replace(/@.*/, '');
 
-export function readSubjects(trial: Trial, nameOf: (service: string) => string, criteria: Criteria): Subject[] {
+export function readSubjects(trial: Trial, nameOf: (service: string) => string): Subject[] {
   const snapshot = trial.world.snapshot();
   const subjects = [...standingsOf(snapshot).values()].map((standing): Subject => {
     const { id, name } = standing.service;
@@ -64,8 +55,8 @@ export function readSubjects(trial: Trial, nameOf: (service: string) => string, 
       id,
       name: nameOf(name),
       spec,
-      behaviour: criteria.readsSettings ? behaviourOf({ ...spec.Labels, ...labels }) : {},
-      store: first ? judgedStore(trial, first, criteria) : null,
+      behaviour: behaviourOf({ ...spec.Labels, ...labels }),
+      store: first ? storeIn(trial, first) : null,
       cluster: null,
       room: snapshot.nodes.filter((node) => first && trial.world.judgeNode(first.task.id, node.id)?.length === 0),
     };

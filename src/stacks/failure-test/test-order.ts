@@ -4,11 +4,8 @@ import type { Start } from '../../protocol/start.ts';
 import type { TrialPlatform } from '../../sandbox/copy/trial.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import type { FileSystem } from '../../shell/process.ts';
-import type { Criteria } from './criteria.ts';
 
 export interface TestOrder extends FailureTestOptions {
-  /** By default, the current ones. */
-  criteria?: Criteria;
   world: World;
   start: Start;
   /** The first host's disk, which has the imported files. */

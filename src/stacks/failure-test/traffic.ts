@@ -14,16 +14,13 @@ export interface Traffic {
 }
 
 /** A proxy that has lost a route answers 404, which the load generators take for an answer. */
-export function trafficMeter(
-  routes: ReadonlyMap<number, Route>,
-  countsRejections: boolean,
-): (snapshot: Snapshot) => Traffic[] {
+export function trafficMeter(routes: ReadonlyMap<number, Route>): (snapshot: Snapshot) => Traffic[] {
   const rejections = new Map<number, { count: number; from: Micros; to: Micros }>();
   return ({ network, now }) =>
     (network?.loads ?? []).flatMap(({ id, sent, failed, failedBetween, clientErrors = 0 }) => {
       const route = routes.get(id);
       if (!route) return [];
-      const rejected = countsRejections && (route.misses || (route.status ?? 0) < 400) ? clientErrors : 0;
+      const rejected = route.misses || (route.status ?? 0) < 400 ? clientErrors : 0;
       const { count = 0, from = now } = rejections.get(id) ?? {};
       if (rejected > count) rejections.set(id, { count: rejected, from, to: now });
       const lostAt = [failedBetween, rejections.get(id)].flatMap((span) => (span ? [span.from, span.to] : []));

@@ -79,9 +79,7 @@ const sections: readonly Section[] = [
 
 const args = process.argv.slice(2);
 const only = args[0] === '--only' ? args.slice(1) : args;
-const chosen = sections.filter(
-  ({ name, aliases = [] }) => args.length === 0 || [name, ...aliases].some((known) => only.includes(known)),
-);
+const chosen = sections.filter(({ name }) => args.length === 0 || only.includes(name));
 if (chosen.length === 0) {
   console.error(`usage: npm run bench [${sections.map(({ name }) => name).join('|')} ...]`);
   process.exit(2);

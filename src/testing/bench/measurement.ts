@@ -15,8 +15,6 @@ export interface Measurement {
 /** A part of the benchmark that can be run by itself. */
 export interface Section {
   name: string;
-  /** Former names that the command still accepts. */
-  aliases?: readonly string[];
   title: string;
   /** A long section yields its rows, so that each is printed as soon as it is measured. */
   run(): Measurement[] | Promise<Measurement[]> | AsyncGenerator<Measurement>;

@@ -293,7 +293,7 @@ export const raftMutants: readonly Mutant[] = [
   {
     name: 'a rejected vote request gets no reply',
     file: 'src/engine/raft/elections.ts',
-    find: 'send(raft, { ...reply, granted: false, ...rejectionFields(reason) }); return null;',
+    find: 'send(raft, { ...reply, granted: false, reasonCode: reason }); return null;',
     replace: 'return null;',
     invariants: ['R8'],
     profile: 'elections',

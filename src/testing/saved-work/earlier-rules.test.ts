@@ -1,6 +1,8 @@
 // @module-tag medium
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { ENGINE_VERSION } from '../../protocol/earlier-rules.ts';
 import { readSessionFile } from '../../sandbox/saved/session-file.ts';
 import { Disk, Tab } from '../fixtures/worker/fake-tab.ts';
@@ -84,6 +86,37 @@ test('the autosave of continued work keeps the rules of its past', async () => {
   const [{ id, outcome }] = disk.heads.values();
   expect(outcome.engine).toBe(ENGINE_VERSION);
   expect(await new Tab(disk).call({ call: 'open', moment: { copy: id } })).toMatchObject(EXACT);
+});
+
+// The sample of version 13 above, continued under version 15 until another nginx has finished its request.
+test('the sample of continued work opens with both its parts', async () => {
+  const call = await opened(sample('saved-v2/continued.json'));
+  const run = async (command) => (await call({ call: 'run', host: 'node1', command })).result.screen;
+  expect(await run('docker logs slow 2>&1')).not.toContain('GET /');
+  expect(await run('docker logs later 2>&1')).toContain('GET /');
+});
+
+test.each([
+  [
+    'noInference',
+    `docker network create -d overlay shop; docker service create -d --name cache --network shop --replicas 0 redis
+    docker service create -d --name api --network shop -p 80:80 -e REDIS_URL=redis://cache:6379 acme/api
+    docker service create -d --name client --network shop --restart-condition none alpine sh -c 'sleep 8; wget -qO- api && sleep 999'`,
+  ],
+  [
+    'noOwnPages',
+    `echo 'Bakery <?= gethostname() ?>' > index.php; printf 'FROM php:8.3-apache\\nCOPY index.php /var/www/html/\\n' > Dockerfile
+    docker build -q -t page .; docker service create -d --name page --health-interval 2s --health-cmd 'curl -f localhost/health' page`,
+  ],
+])('the replay by time cannot do without the rule %s', async (rule, command) => {
+  const call = connect();
+  await call({ call: 'load', start: { ...scenarioNamed('1+0'), earlier: [rule] }, paused: true });
+  await call({ call: 'run', host: 'node1', command: `${command}; sleep 20` });
+  const { file } = await call({ call: 'share', lens: 'overview', privateValues: true });
+  expect(await connect()({ call: 'open', moment: { file } })).toMatchObject(EXACT);
+  const without = JSON.stringify({ ...JSON.parse(file), earlier: [] });
+  const { replay } = await connect()({ call: 'open', moment: { file: without } });
+  expect(replay.differences).toContainEqual(expect.objectContaining({ code: 'service' }));
 });
 
 test('work that was continued once keeps the rules of both its parts', () => {

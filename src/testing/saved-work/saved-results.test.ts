@@ -12,6 +12,7 @@ import { connect } from './page-calls.ts';
 import { everyday, everything, shiftedIds, together } from './perturbations.ts';
 
 const sample = (path: string) => readFileSync(new URL(`../testdata/saved-results/${path}`, import.meta.url), 'utf8');
+const OLD_PROJECT = sample('final-project/old-volume-name.json');
 const noCourse = () => undefined;
 
 function replayer() {
@@ -52,10 +53,30 @@ test.each([
   async (_how, file) => {
     const course = (id) => courseFiles('en').get(id);
     const scheme = markingSchemeOf(readAssignment(file, course), course);
-    const { grade } = await gradeFile(scheme, 'result', sample('final-project/old-volume-name.json'), replayer());
+    const [{ grade, remarks }] = rosterOf([await gradeFile(scheme, 'result', OLD_PROJECT, replayer())]).rows;
     expect(grade.percent).toBe(100);
+    expect(remarks).toContainEqual({ level: 'note', text: expect.stringContaining('taken from the file') });
   },
 );
+
+const project = sample('final-project/assignment.md');
+test.each([
+  [
+    'the assignment is of format 2',
+    project.replace(/^---\n(swarmscopeAssignment: 1\n)?/, '---\nswarmscopeAssignment: 2\n'),
+    OLD_PROJECT,
+  ],
+  ['the file does not say that it passed', project, OLD_PROJECT.replaceAll(/"solved": ?true/g, '"hints": 0')],
+  ['it misses another goal', project.replace('running: { min: 2 }', 'running: { min: 9 }'), OLD_PROJECT],
+])('that project fails if %s', { tags: ['long'], timeout: 240_000 }, async (_why, file, result) => {
+  const { grade } = await gradeFile(
+    markingSchemeOf(readAssignment(file, noCourse), noCourse),
+    'result',
+    result,
+    replayer(),
+  );
+  expect(grade.items[0].challenges).toMatchObject([{ state: 'unmet', points: 0 }]);
+});
 
 test.each([
   ['with `curl api api api` and Traefik 3.3', 'network', 'ports, reverse-proxy, websockets'],
@@ -71,6 +92,11 @@ test.each([
   const [{ grade, remarks }] = rosterOf([await gradeFile(scheme, 'result', sample(`${name}.json`), replayer())]).rows;
   expect(grade.percent).toBe(100);
   expect(remarks.filter(({ level }) => level === 'warning')).toEqual([]);
+});
+
+test('an assignment of format 2 opens', () => {
+  const assignment = readAssignment(sample('format-2.md'), (id) => courseFiles('en').get(id));
+  expect(assignment).toMatchObject({ id: 'project-qwerty', oldestEngine: 15, items: [{ id: 'final-project' }] });
 });
 
 test('a lesson with both verdicts of the failure test opens', () => {

@@ -6,8 +6,7 @@ import { historyKey, useCluster } from './cluster-store.ts';
 export interface Heartbeat {
   at: Micros;
   from: string;
-  /** Why it was dropped; null if it arrives. */
-  lost: string | null;
+  isLost: boolean;
 }
 
 const MAX_HEARTBEATS = 12_000;
@@ -30,7 +29,7 @@ export class HeartbeatLog {
     let last = this.#lastMessage;
     for (const message of messages) {
       const known = this.#inFlight.get(message.id);
-      if (known && message.dropped) known.lost = message.dropped.reason;
+      if (known && message.dropped) known.isLost = true;
       if (message.id <= this.#lastMessage || message.kind !== 'dispatcher.heartbeat') continue;
       last = Math.max(last, message.id);
       this.#add(message);
@@ -41,7 +40,7 @@ export class HeartbeatLog {
 
   #add({ id, departs, from, dropped }: MessageView): void {
     if (departs < (this.heartbeats.at(-1)?.at ?? 0)) return;
-    const beat = { at: departs, from, lost: dropped?.reason ?? null };
+    const beat = { at: departs, from, isLost: dropped !== undefined };
     this.heartbeats.push(beat);
     this.#inFlight.set(id, beat);
     const [oldest] = this.#inFlight.keys();

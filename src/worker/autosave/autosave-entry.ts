@@ -6,7 +6,7 @@
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
-import { type AutosaveSummary, NO_WORK, type SavedView, studentOf, type WorkTimes } from '../../protocol/autosave.ts';
+import { type AutosaveSummary, type SavedView, studentOf, type WorkTimes } from '../../protocol/autosave.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -16,7 +16,7 @@ import type { ActionLog } from '../../sandbox/history/action-log.ts';
 import { positionSchema } from '../../sandbox/replay/saved-actions.ts';
 import { readSavedFiles } from '../../sandbox/saved/read-saved-files.ts';
 import { withBookmarks } from '../../sandbox/saved/saved-bookmarks.ts';
-import { listSavedFiles, type SavedFiles } from '../../sandbox/saved/saved-files.ts';
+import type { SavedFiles } from '../../sandbox/saved/saved-files.ts';
 import { InvalidSessionError, type SavedSession } from '../../sandbox/saved/saved-session.ts';
 import { readSessionFile } from '../../sandbox/saved/session-file.ts';
 import { actionSchema } from '../../sandbox/saved/session-schema.ts';
@@ -24,11 +24,9 @@ import type { Position, RecordedInput } from '../../sandbox/simulation/recording
 import type { SavedShell } from '../../shell/saved-shell.ts';
 
 /** The position of a saved run, and everything else that is not an input. */
-export interface AutosaveHead
-  extends Pick<SavedSession, 'earlier' | 'outcome' | 'branches' | 'branch'>,
-    Partial<WorkTimes> {
+export interface AutosaveHead extends Pick<SavedSession, 'earlier' | 'outcome' | 'branches' | 'branch'>, WorkTimes {
   id: string;
-  /** Differs with every write. Earlier releases stored neither this nor the `WorkTimes`. */
+  /** Differs with every write. Earlier releases did not store it. */
   revision?: string;
   /** The saved format. Only format 2 has an outcome and branches. */
   form: 1 | 2;
@@ -37,8 +35,6 @@ export interface AutosaveHead
   at: Micros;
   executed: number;
   inputs: number;
-  /** How many of the inputs are the user's work. Older versions did not store it. */
-  userInputs?: number;
   hash: string;
   /** The earlier time that was shown, or null for the live end. */
   shown: Micros | null;
@@ -164,7 +160,7 @@ export function readPlayhead({ shown, playhead }: AutosaveHead): Position | Pick
 
 /** Throws `InvalidSessionError`. */
 export function restoreEntry({ head: stored, batches }: StoredEntry): { session: SavedSession; head: AutosaveHead } {
-  const head = { ...stored, ...workTimesOf(stored), shells: readSavedShells(stored.shells) };
+  const head = { ...stored, shells: readSavedShells(stored.shells) };
   const marks = head.view?.marks;
   const session = withBookmarks(sessionOf(head, batches), Array.isArray(marks) ? marks : [], head.branch ?? 1, {
     keepsUndone: true,
@@ -181,25 +177,12 @@ export function withoutTerminals({ head, batches }: StoredEntry): StoredEntry {
   return { head: { ...filesOnly(head), ...(head.otherSide && { otherSide: filesOnly(head.otherSide) }) }, batches };
 }
 
-/** For an entry of an earlier release, anything that its scenario would not make again counts as work. */
-export function workTimesOf(head: AutosaveHead): WorkTimes {
-  const { changedAt, actedAt, userInputs = head.inputs, view, shells } = head;
-  if (typeof changedAt === 'number' && typeof actedAt === 'number') return { changedAt, actedAt };
-  const hasWork =
-    userInputs !== 0 ||
-    view?.marks?.length ||
-    view?.step ||
-    view?.sheet ||
-    listSavedFiles(readSavedShells(shells).files).length;
-  const savedAt = Number(head.savedAt) || 1;
-  return hasWork ? { changedAt: savedAt, actedAt: savedAt } : NO_WORK;
-}
-
 export function summaryOf(head: AutosaveHead): Omit<AutosaveSummary, 'elsewhere' | 'isUnsaved'> {
-  const { id, title, at, savedAt, aside, view, actions, branch = 1 } = head;
+  const { id, title, at, savedAt, changedAt, actedAt, aside, view, actions, branch = 1 } = head;
   const { action } = fieldsOf([fieldsOf(actions?.[branch - 1]).done].flat().at(-1));
   return {
-    ...workTimesOf(head),
+    changedAt,
+    actedAt,
     id,
     title: String(title),
     at: Number(at),

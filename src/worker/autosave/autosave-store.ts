@@ -2,8 +2,10 @@
  * Stores autosave entries in IndexedDB. A connection that fails, or that the browser closes, is opened again by the next
  * request. A database that a newer version has upgraded is left alone, and a fallback database is used instead.
  */
+
 import { t } from '@lingui/core/macro';
-import type { AutosaveBatch, AutosaveHead, StoredEntry } from './autosave-entry.ts';
+import type { AutosaveBatch, AutosaveHead } from './autosave-entry.ts';
+import type { StoredHead } from './migrate-head.ts';
 
 const NAME = 'swarmscope';
 const VERSION = 1;
@@ -32,9 +34,9 @@ export interface AutosaveStore {
   /** Resolves to true if the default database belongs to a newer version. */
   usesFallback(): Promise<boolean>;
   /** Reads the head and writes what `decide` returns, in one transaction. Resolves to that when it has committed. */
-  update(id: string, decide: (stored: AutosaveHead | undefined) => EntryUpdate | null): Promise<EntryUpdate | null>;
-  heads(): Promise<AutosaveHead[]>;
-  read(id: string): Promise<StoredEntry | null>;
+  update(id: string, decide: (stored: StoredHead | undefined) => EntryUpdate | null): Promise<EntryUpdate | null>;
+  heads(): Promise<StoredHead[]>;
+  read(id: string): Promise<{ head: StoredHead; batches: readonly AutosaveBatch[] } | null>;
   drop(id: string): Promise<void>;
 }
 
@@ -52,7 +54,7 @@ export class IndexedStore implements AutosaveStore {
 
   update(...[id, decide]: Parameters<AutosaveStore['update']>): Promise<EntryUpdate | null> {
     return this.#transact('readwrite', async (heads, batches) => {
-      const update = decide(await answer<AutosaveHead | undefined>(heads.get(id)));
+      const update = decide(await answer<StoredHead | undefined>(heads.get(id)));
       if (update?.batch?.number === 0) batches.delete(batchesOf(id));
       if (update?.batch) batches.put(update.batch);
       if (update) heads.put(update.head);
@@ -61,14 +63,14 @@ export class IndexedStore implements AutosaveStore {
     });
   }
 
-  heads(): Promise<AutosaveHead[]> {
+  heads(): Promise<StoredHead[]> {
     return this.#transact('readonly', (heads) => answer(heads.getAll()));
   }
 
-  read(id: string): Promise<StoredEntry | null> {
+  read(id: string): Promise<{ head: StoredHead; batches: readonly AutosaveBatch[] } | null> {
     return this.#transact('readonly', async (heads, batches) => {
       const [head, all] = await Promise.all([
-        answer<AutosaveHead | undefined>(heads.get(id)),
+        answer<StoredHead | undefined>(heads.get(id)),
         answer<AutosaveBatch[]>(batches.getAll(batchesOf(id))),
       ]);
       return head ? { head, batches: all } : null;

@@ -5,19 +5,13 @@
  * - It is gone, or another tab has saved it without working in it: it is written whole.
  * - Another tab has worked in it: that work stays, and this tab moves to a new entry.
  */
-import { NO_WORK } from '../../protocol/autosave.ts';
-import { countUserInputs } from '../../sandbox/history/ambient-clients.ts';
+
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import { newEntryId } from './autosave-api.ts';
-import {
-  type AutosaveBatch,
-  type AutosaveHead,
-  commonInputs,
-  type StoredEntry,
-  workTimesOf,
-} from './autosave-entry.ts';
+import { type AutosaveBatch, type AutosaveHead, commonInputs, type StoredEntry } from './autosave-entry.ts';
 import type { AutosaveStore, EntryUpdate } from './autosave-store.ts';
 import { lockEntry, type Unlock } from './entry-locks.ts';
+import { migrateHead } from './migrate-head.ts';
 
 /** The state to save. Its inputs must be a copy, because more may be added before the write runs. */
 export type AutosaveState = Omit<AutosaveHead, 'id' | 'aside' | 'inputs'> & {
@@ -55,7 +49,7 @@ export class EntryWriter {
     this.state = state;
     this.#unlock ??= await lockEntry(locks, this.id);
     try {
-      const written = await store.update(this.id, (stored) => this.#updateOf(state, stored));
+      const written = await store.update(this.id, (stored) => this.#updateOf(state, stored && migrateHead(stored)));
       if (!written) return false;
       if (written.batch) this.#batches = written.batch.number + 1;
       this.#storedHead = written.head;
@@ -72,7 +66,7 @@ export class EntryWriter {
 
   /** Continues under a new id. Returns the time of this tab's last change that the old entry has. */
   move(): number {
-    const sharedUpTo = this.#storedHead ? workTimesOf(this.#storedHead).changedAt : 0;
+    const sharedUpTo = this.#storedHead?.changedAt ?? 0;
     this.unlock();
     this.id = newEntryId();
     this.#storedHead = null;
@@ -86,10 +80,9 @@ export class EntryWriter {
 
   #updateOf(state: AutosaveState, stored: AutosaveHead | undefined): EntryUpdate | null {
     const [known, before] = [this.#storedHead, this.storedInputs];
-    const { changedAt, actedAt } = stored ? workTimesOf(stored) : NO_WORK;
-    const head = { ...this.#headOf(state), actedAt: Math.max(actedAt, state.actedAt ?? 0) };
+    const head = { ...this.#headOf(state), actedAt: Math.max(stored?.actedAt ?? 0, state.actedAt) };
     if (!stored) return { head, batch: this.#wholeBatch(state) };
-    if (!known || changedAt !== workTimesOf(known).changedAt) return null;
+    if (!known || stored.changedAt !== known.changedAt) return null;
     const isOwn = stored.revision === known.revision && stored.savedAt === known.savedAt;
     if (!isOwn || !before) return { head, batch: this.#wholeBatch(state) };
     const from = commonInputs(before, state.inputs);
@@ -98,9 +91,7 @@ export class EntryWriter {
   }
 
   #headOf({ start: _, inputs, ...rest }: AutosaveState): AutosaveHead {
-    const runs = [inputs, ...(rest.branches ?? []).map((branch) => branch.inputs)];
-    const userInputs = runs.reduce((sum, run) => sum + countUserInputs(run), 0);
-    return { ...rest, id: this.id, revision: newEntryId(), inputs: inputs.length, userInputs };
+    return { ...rest, id: this.id, revision: newEntryId(), inputs: inputs.length };
   }
 
   #wholeBatch({ start, inputs }: AutosaveState): AutosaveBatch {

@@ -4,6 +4,7 @@
  * inputs have been replayed, and `release` cleans up. An entry that the store has refused stays in memory, where it can
  * be listed and opened, until a write succeeds.
  */
+
 import { type AutosaveSummary, hasWork } from '../../protocol/autosave.ts';
 import type { ReplayReport } from '../../protocol/replay.ts';
 import { InvalidSessionError, isSameEngine } from '../../sandbox/saved/saved-session.ts';
@@ -19,6 +20,7 @@ import {
 import type { AutosaveStore } from './autosave-store.ts';
 import { lockEntry, lockedEntries } from './entry-locks.ts';
 import { type AutosaveState, EntryWriter } from './entry-writer.ts';
+import { migrateHead } from './migrate-head.ts';
 
 /** This many entries without user work are kept, because Back can return to them. */
 const MAX_UNUSED_ENTRIES = 12;
@@ -177,7 +179,9 @@ export abstract class TabEntries {
 
   /** Stores the reason why an entry could not be opened. Undefined clears it. */
   #setAside(id: string, aside: string | undefined): Promise<void> {
-    return this.#queue(() => this.#store.update(id, (stored) => (stored ? { head: { ...stored, aside } } : null)));
+    return this.#queue(() =>
+      this.#store.update(id, (stored) => (stored ? { head: { ...migrateHead(stored), aside } } : null)),
+    );
   }
 
   #queue(work: () => Promise<unknown>): Promise<void> {
@@ -212,7 +216,12 @@ export abstract class TabEntries {
   }
 
   async #read(id: string): Promise<StoredEntry | null> {
-    return structuredClone(this.#unsavedEntry(id)?.unsaved) ?? this.#withFallback(this.#store.read(id), null);
+    return structuredClone(this.#unsavedEntry(id)?.unsaved) ?? this.#readStored(id);
+  }
+
+  async #readStored(id: string): Promise<StoredEntry | null> {
+    const stored = await this.#withFallback(this.#store.read(id), null);
+    return stored && { ...stored, head: migrateHead(stored.head) };
   }
 
   /** Lists all entries, the one with the latest action first. */
@@ -221,7 +230,7 @@ export abstract class TabEntries {
       this.#withFallback(this.#store.heads(), []),
       lockedEntries(this.#locks),
     ]);
-    const heads = new Map(stored.map((head) => [head.id, head]));
+    const heads = new Map(stored.map((head) => [head.id, migrateHead(head)]));
     for (const { id, unsaved } of this.#held) {
       locked.delete(id);
       if (unsaved) heads.set(id, unsaved.head);

@@ -127,7 +127,7 @@ async function openAutosave(context: SessionContext, from: EntrySource): Promise
     restoreActions(opened, head.actions);
     const { match } = opened.report;
     const view = { ...head.view, marks: delayBookmarks(bookmarksOf(moment), opened.delay) };
-    const { shells, otherSide, changedAt = 0, actedAt = 0 } = head;
+    const { shells, otherSide, changedAt, actedAt } = head;
     const entry = continuesEntry(match) && !restored.isCopy ? restored.id : undefined;
     const times = { changedAt, actedAt: entry ? actedAt : 0 };
     const hash = activateReplayed(context, opened, { shells, times, entry, view, otherSide }, readPlayhead(head));

@@ -312,7 +312,7 @@ describe('deltas', () => {
       ...change,
     });
     const picture = (messages: Snapshot['messages']) => ({ messages }) as Snapshot;
-    const lost = { dropped: { at: 5, reason: 'the cable is cut' } };
+    const lost = { dropped: { at: 5, reasonCode: { code: 'packet-loss' } } };
     const after = picture([message(2), message(3, lost), message(4)]);
     expect(diffSnapshots(picture([message(1), message(2), message(3)]), after)).toMatchObject({
       messages: [message(3, lost), message(4)],

@@ -6,7 +6,16 @@ import { maxMachines, scenarioNamed } from '../../../content/scenarios/scenarios
 import { COMMANDS, type Inquiry, MANAGERS_TABLE, NOTHING } from '../../../protocol/what-if.ts';
 import { type LessonView, PANELS } from '../lesson.ts';
 import { lessonIdSchema } from '../lesson-id.ts';
-import { checkSchema, formatVersion, list, MAX_LESSON, MAX_STEPS, name, paragraph, text } from '../lesson-schema.ts';
+import {
+  formatVersion,
+  list,
+  MAX_LESSON,
+  MAX_STEPS,
+  name,
+  paragraph,
+  savedCheckSchema,
+  text,
+} from '../lesson-schema.ts';
 import { isMove, parseMove } from '../move.ts';
 import { DRAWINGS, PAGE_PARTS, type RequestedDrawings } from '../page-parts.ts';
 import { decisionsSchema } from './decisions.ts';
@@ -98,7 +107,7 @@ const vary = v.pipe(
 const pageParts = v.optional(list(v.picklist(PAGE_PARTS), PAGE_PARTS.length));
 
 export const frontMatterSchema = v.strictObject({
-  swarmscopeLesson: formatVersion(2, () => t`This lesson was made with a different version of Swarmscope.`),
+  swarmscopeLesson: formatVersion([2], () => t`This lesson was made with a different version of Swarmscope.`),
   id: lessonIdSchema,
   title: name,
   about: v.optional(name, ''),
@@ -158,7 +167,7 @@ export const stepSettingsSchema = v.strictObject({
 });
 
 export const goalsSchema = list(
-  v.strictObject({ say: name, check: checkSchema, feedback: v.optional(paragraph) }),
+  v.strictObject({ say: name, check: savedCheckSchema, feedback: v.optional(paragraph) }),
   MAX_LIST,
 );
 
@@ -178,7 +187,7 @@ export const managersSchema = list(
 );
 
 /** A hint with `when` appears by itself. The others wait for the Hint button. */
-export const hintsSchema = list(v.strictObject({ say: paragraph, when: v.optional(checkSchema) }), MAX_LIST);
+export const hintsSchema = list(v.strictObject({ say: paragraph, when: v.optional(savedCheckSchema) }), MAX_LIST);
 
 const experimentLines = v.optional(
   list(

@@ -23,7 +23,6 @@ import { TaskState, taskStateName } from '../../store/objects.ts';
 import { taskWithRegistryAuth } from '../../store/registry-auth.ts';
 import type { Transaction } from '../../store/store.ts';
 import type { LeaderContext } from '../subsystem.ts';
-import { reasonFields } from './task-reason.ts';
 
 /** The endpoint spec of a service that sets none. */
 export const DEFAULT_ENDPOINT: EndpointSpec = { mode: 'vip', ports: [] };
@@ -94,7 +93,7 @@ export function createTask(
     service: task.serviceAnnotations.name,
     slot: task.slot,
     desired: taskStateName(task.desiredState),
-    ...reasonFields(why),
+    reasonCode: why,
   };
   return context.begin('task.created', taskRefs(task), payload, cause);
 }
@@ -115,7 +114,7 @@ export function setDesiredState(
     slot: task.slot,
     from: taskStateName(task.desiredState),
     to: taskStateName(desiredState),
-    ...reasonFields(why),
+    reasonCode: why,
   };
   context.begin('task.desired', taskRefs(task), payload, cause);
 }

@@ -19,7 +19,6 @@ import { DEFAULT_CLUSTER_SPEC } from '../controlapi/defaults.ts';
 import { CHANGES_PER_TURN, isJob } from '../orchestrator/service.ts';
 import { slotKey, slotTasks } from '../orchestrator/slot.ts';
 import { isTerminal, taskRefs, taskTimestamp } from '../orchestrator/task.ts';
-import { reasonFields } from '../orchestrator/task-reason.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
 
 const MAX_DIRTY = 1000;
@@ -136,7 +135,7 @@ export class TaskReaper implements Subsystem<TaskReaperState> {
 
   private remove(transaction: Transaction, task: Task, why: TaskReason): void {
     transaction.remove('task', task.id);
-    const payload = { service: task.serviceAnnotations.name, slot: task.slot, ...reasonFields(why) };
+    const payload = { service: task.serviceAnnotations.name, slot: task.slot, reasonCode: why };
     this.context.emit('task.reaped', taskRefs(task), payload);
   }
 }

@@ -28,8 +28,10 @@ describe('a name with several addresses', () => {
     for (let i = 0; i < 12; i++) {
       if (world.ask(world.within('client'), 'x', 80).tried) break;
     }
-    const rules = world.last.hops.filter(({ room }) => room === 'client').map(({ rule }) => rule);
-    expect(rules).toContainEqual(expect.stringMatching(/connection refused; the client takes the next address of x/));
+    const rules = world.last.hops.filter(({ room }) => room === 'client').map(({ ruleCode }) => ruleCode);
+    expect(rules).toContainEqual(
+      expect.objectContaining({ code: 'next-address', reason: 'connection refused', name: 'x' }),
+    );
     expect(world.last.hops.filter(({ result }) => result === 'delivered')).toHaveLength(1);
   });
 

@@ -702,7 +702,6 @@ export class Fabric {
         ...(dropped && {
           where: `${dropped.machine} ${dropped.room}`,
           why: dropped.reason,
-          detail: dropped.detail,
           detailCode: dropped.detailCode,
           fault: faultOfDrop(this.hardware, dropped.detailCode, wires),
         }),

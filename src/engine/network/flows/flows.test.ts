@@ -154,7 +154,7 @@ describe('the hops of a packet', () => {
       mtu: 1450,
       encrypted: null,
     });
-    expect(at('task').rule).toBe('nat PREROUTING REDIRECT: port 8080 becomes 80');
+    expect(at('task').ruleCode).toEqual({ code: 'nat', target: 'REDIRECT', from: '8080', to: '80' });
     const arrived = hops.at(-1)!;
     expect([arrived.way, arrived.room, arrived.after.src]).toEqual(['back', 'client', '192.168.99.101:8080']);
   });

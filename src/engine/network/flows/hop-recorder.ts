@@ -3,7 +3,6 @@ import type { DropReason, Hop, PacketHeader, PacketStage } from '../../../protoc
 import { extended } from '../../kernel/extended.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Flow, Leg, Path, Transit, Wire } from './flow-state.ts';
-import { detailFields, hopRuleText } from './hop-text.ts';
 import { headerOf, originMachine, replyPacket } from './packets.ts';
 import type { RequestTap } from './request-tap.ts';
 import type { HopInfo } from './routing.ts';
@@ -75,10 +74,9 @@ export class HopRecorder {
       machine,
       before,
       after,
-      rule: hopRuleText(rule),
       ruleCode: rule,
       ...fields,
-      ...detailFields(detail),
+      ...(detail && { detailCode: detail }),
     };
     if (!flow.traced) {
       this.tap?.hopped({ ...hop, event: flow.event });
@@ -108,7 +106,7 @@ export function noteDrop(
   reason: DropReason,
   detail?: DropDetail,
 ): void {
-  flow.dropped = { machine, room, reason, detail: '', ...detailFields(detail) };
+  flow.dropped = { machine, room, reason, ...(detail && { detailCode: detail }) };
 }
 
 export function flowRefs(flow: Flow, hop?: Pick<Hop, 'container' | 'task'>): `${string}:${string}`[] {

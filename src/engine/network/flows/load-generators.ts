@@ -216,16 +216,15 @@ export class LoadGenerators {
 
   /** Counts a failure by its location. */
   private countFailure({ failures }: Load, { reason, dropped }: Failed): void {
-    const { machine, room, detail } = dropped ?? { machine: '', room: '' as const, detail: '' };
+    const { machine = '', room = '', detailCode } = dropped ?? {};
     const why = dropped?.reason ?? reason;
-    const key = [machine, room, why, detail].join(' ');
+    const key = [machine, room, why, JSON.stringify(detailCode)].join(' ');
     const count = (failures.get(key)?.count ?? 0) + 1;
     failures.set(key, {
       machine,
       room,
       reason: why,
-      detail,
-      detailCode: dropped?.detailCode,
+      detailCode,
       count,
       lastAt: this.kernel.now,
     });

@@ -32,10 +32,7 @@ export type StepResult = 'on' | 'wait' | 'end';
 
 export interface HopInfo
   extends Partial<
-    Omit<
-      Hop,
-      'flow' | 'step' | 'at' | 'way' | 'machine' | 'before' | 'after' | 'rule' | 'ruleCode' | 'detail' | 'detailCode'
-    >
+    Omit<Hop, 'flow' | 'step' | 'at' | 'way' | 'machine' | 'before' | 'after' | 'ruleCode' | 'detailCode'>
   > {
   readonly room: PacketStage;
   readonly rule: HopRule;

@@ -10,7 +10,6 @@ import type { FlowOrigin, FlowView, Hop } from '../../../protocol/network-view.t
 import { LOOKUP_FLOW, LOOP_GAP, type TypedRequest } from '../../../protocol/request-story.ts';
 import type { AppResponse, ResolveResult } from '../../runtime/sockets.ts';
 import { type Flow, isNotHttp, isReused } from './flow-state.ts';
-import { hopRuleText } from './hop-text.ts';
 import { EMPTY_HEADER, viewOf } from './packets.ts';
 import { relayOf } from './relays.ts';
 import { resolverRule } from './routing.ts';
@@ -115,7 +114,6 @@ export function noteLookup(
     way: 'out',
     machine: origin.machine,
     room: 'resolver',
-    rule: hopRuleText(ruleCode),
     ruleCode,
     before: EMPTY_HEADER,
     after: EMPTY_HEADER,

@@ -25,6 +25,6 @@ const EXPERIMENTS: Readonly<Record<Exclude<ExperimentKind, 'start' | 'leader'>, 
 };
 
 export function plansFor(baseline: Baseline): Plan[] {
-  const kinds = (Object.keys(EXPERIMENTS) as (keyof typeof EXPERIMENTS)[]).filter(baseline.criteria.runsExperiment);
-  return [startPlan(), ...(baseline.services.length > 0 ? kinds.flatMap((kind) => EXPERIMENTS[kind](baseline)) : [])];
+  const kinds = baseline.services.length > 0 ? Object.values(EXPERIMENTS) : [];
+  return [startPlan(), ...kinds.flatMap((plansOf) => plansOf(baseline))];
 }

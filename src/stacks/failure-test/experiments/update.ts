@@ -23,8 +23,7 @@ export function updates(baseline: Baseline): Plan[] {
   return baseline.services.map((subject) => {
     const service = subject.name;
     const mayMeetInRollback = subject.store?.isExclusive && subject.spec.RollbackConfig?.Order === 'start-first';
-    const isPolled =
-      baseline.criteria.repeatsPolledUpdates && subject.live.length > 1 && isBehindTraefik(subject, baseline);
+    const isPolled = subject.live.length > 1 && isBehindTraefik(subject, baseline);
     return {
       kind: 'update',
       subject: subject.service.name,
@@ -34,7 +33,7 @@ export function updates(baseline: Baseline): Plan[] {
       rate: 5,
       isUpdate: true,
       runsAlone: needsRoom(subject),
-      act: (trial) => forceUpdate(trial, subject, baseline.criteria.shortensUpdateDelay),
+      act: (trial) => forceUpdate(trial, subject),
       ...(isPolled && { followUp: (trial: Trial) => updateAgain(trial, subject) }),
       ...(mayMeetInRollback && { followUp: (trial: Trial) => rollBack(trial, subject) }),
       isShort: ({ live, wanted }) => live.filter(({ task }) => !old.has(task.id)).length < wanted,
@@ -87,13 +86,13 @@ function* updateAgain(trial: Trial, subject: Subject): Steps {
 export const needsRoom = (subject: Subject): boolean =>
   startsFirst(subject) && subject.live.some(({ task }) => task.reservations);
 
-function forceUpdate(trial: Trial, standing: Standing, shortensDelay = true): void {
+function forceUpdate(trial: Trial, standing: Standing): void {
   const slow = startsAtOnce(standing) && { [`${LABEL_PREFIX}startup`]: `${ASSUMED_STARTUP_SECONDS}s` };
   changeSpec<Service>(trial, `/services/${standing.service.id}`, ({ Spec }) => {
     const { ContainerSpec, ForceUpdate = 0 } = Spec.TaskTemplate;
     const container = { ...ContainerSpec, Labels: { ...ContainerSpec?.Labels, ...slow } };
     return {
-      ...(shortensDelay ? withShortDelay(Spec) : Spec),
+      ...withShortDelay(Spec),
       TaskTemplate: { ...Spec.TaskTemplate, ContainerSpec: container, ForceUpdate: ForceUpdate + 1 },
     };
   });
@@ -111,7 +110,6 @@ function lossyUpdate(subject: Subject, evidence: Evidence): Failure | null {
   const { short, failing, traffic, baseline } = evidence;
   // On a host-mode port, the clients' own load balancer decides how soon a stopping task is left alone.
   const isDirect = ({ route }: Traffic): boolean =>
-    baseline.criteria.excusesHostPorts &&
     service.ports.some(({ mode, published }) => mode === 'host' && published === route.port);
   const lost = traffic.filter((one) => !isDirect(one)).reduce((sum, one) => sum + one.lost, 0);
   if (short.length > 0 || failing.length > 0 || lost === 0) return null;

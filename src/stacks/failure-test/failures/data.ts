@@ -6,7 +6,7 @@
 
 import { t } from '@lingui/core/macro';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
-import { isApartOnPurpose } from '../../../images/catalogue/separate-data.ts';
+import { isApartOnPurpose, isOneDatabase } from '../../../images/catalogue/separate-data.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Baseline } from '../baseline.ts';
 import { hostFolderOf, type LostMarker, volumeOptionsOf } from '../data-markers.ts';
@@ -93,7 +93,7 @@ const weightOf = (marker: LostMarker, baseline: Baseline): number =>
 
 /** Reports databases whose replicas each keep their own data, because callers expect one database. */
 export function splitDatabases(evidence: Evidence): Failure[] {
-  const { services, markers, criteria } = evidence.baseline;
+  const { services, markers } = evidence.baseline;
   return services.flatMap((subject) => {
     const { id, name, store, cluster, spec, service } = subject;
     const folders = markers.filter(
@@ -101,7 +101,7 @@ export function splitDatabases(evidence: Evidence): Failure[] {
     );
     const portModes = service.ports.map(({ mode }) => mode);
     const isDeliberate = cluster || (store && isApartOnPurpose(store, portModes, spec.TaskTemplate));
-    if (new Set(folders.map(({ node }) => node)).size < 2 || isDeliberate || !criteria.isOneDatabase(store!)) return [];
+    if (new Set(folders.map(({ node }) => node)).size < 2 || isDeliberate || !isOneDatabase(store!)) return [];
     return failure(subject, evidence, {
       is: 'data-lost',
       symptom: t`A write to one task of ${name} is missing from the others.`,

@@ -10,14 +10,13 @@ export function failuresOf(evidence: Evidence): Failure[] {
   const own = evidence.plan.judge?.(evidence);
   // Whether a rollback overtakes the task that is still stopping is a matter of chance, which no setting changes.
   const pairs = evidence.plan.kind === 'broken-release' ? [] : evidence.writerPairs;
-  const { criteria } = evidence.baseline;
   const failures = [
     ...(own ? [own] : outages(evidence)),
     ...pairs.map((pair) => twoWriters(pair, evidence)),
     ...lostData(evidence),
-    ...(evidence.plan.isBaseline ? [...splitDatabases(evidence), ...failedJobs(evidence)] : []),
-    ...(evidence.plan.isBaseline && criteria.checksOutdatedMounts ? outdatedMounts(evidence) : []),
-    ...(evidence.plan.isBaseline && criteria.checksJointStops ? jointStops(evidence) : []),
+    ...(evidence.plan.isBaseline
+      ? [...splitDatabases(evidence), ...failedJobs(evidence), ...outdatedMounts(evidence), ...jointStops(evidence)]
+      : []),
   ];
   const keyOf = ({ problem, service }: Failure): string => `${problem} ${service}`;
   return failures.filter((one, index) => failures.findIndex((other) => keyOf(other) === keyOf(one)) === index);

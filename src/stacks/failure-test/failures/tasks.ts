@@ -242,7 +242,7 @@ function problemSpecificAdvice(
 export function failedJobs(evidence: Evidence): Failure[] {
   const { snapshot, baseline } = evidence;
   return snapshot.services.flatMap((service) => {
-    if (!baseline.criteria.checksJobs || !service.mode.endsWith('-job') || service.completed) return [];
+    if (!service.mode.endsWith('-job') || service.completed) return [];
     const ended = snapshot.tasks.findLast(({ serviceId, err }) => serviceId === service.id && err !== '');
     const name = baseline.places.nameOf(service.name);
     return ended

@@ -23,7 +23,6 @@ const MIXED_PAGE_BUDGET_SECONDS = 100;
 
 export const largeClusters: Section = {
   name: 'large-clusters',
-  aliases: ['large'],
   title: 'Large simulated clusters (NODESxTASKS; the page in Chromium at 1366x650, no GPU)',
   async *run() {
     const budget = new TimeBudget(BUDGET_SECONDS);

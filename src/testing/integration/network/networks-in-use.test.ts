@@ -52,7 +52,7 @@ describe('isolation', () => {
       '200',
     );
     expect(await world.run('node1', `docker exec ${container('web')} curl -s -m 3 db:6379`)).toMatch(/exit 6$/);
-    expect(dropOf(world)).toMatchObject({ room: 'resolver', rule: 'nobody knows the name db' });
+    expect(dropOf(world)).toMatchObject({ room: 'resolver', ruleCode: { code: 'dns-unknown', name: 'db' } });
     const vip = await world.run(
       'node1',
       "docker service inspect db --format '{{(index .Endpoint.VirtualIPs 0).Addr}}' | cut -d/ -f1",
@@ -60,7 +60,7 @@ describe('isolation', () => {
     await world.run('node1', `docker exec ${container('web')} curl -s -m 3 ${vip}:6379`);
     expect(dropOf(world)).toMatchObject({
       reason: 'not on this network',
-      detail: 'addresses of overlays mean nothing outside of them',
+      detailCode: { code: 'overlay-address' },
     });
   });
 });

@@ -3,7 +3,12 @@
  * large and rarely changes, so it has another key than its work.
  */
 import * as v from 'valibot';
-import { type Assignment, instructionsSchema, predictionsSchema } from '../../../course/grading/assignment.ts';
+import {
+  type Assignment,
+  instructionsSchema,
+  oldestEngineSchema,
+  predictionsSchema,
+} from '../../../course/grading/assignment.ts';
 import { type ItemResult, itemResultSchema, type Result } from '../../../course/grading/result.ts';
 import { readSetting, writeSetting } from '../../state/settings.ts';
 
@@ -41,6 +46,7 @@ export const receivedSchema = v.object({
     title: v.string(),
     instructions: instructionsSchema,
     predictions: predictionsSchema,
+    oldestEngine: oldestEngineSchema,
     items: v.array(v.object({ id: v.string(), source: v.exactOptional(v.string()) })),
   }),
   origin: v.nullable(v.string()),

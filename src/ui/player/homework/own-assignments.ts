@@ -1,7 +1,12 @@
 /** Persists the teacher's assignments. Each includes its lessons' source, so grading uses what was handed out. */
 import * as v from 'valibot';
 import { create } from 'zustand';
-import { type Assignment, instructionsSchema, predictionsSchema } from '../../../course/grading/assignment.ts';
+import {
+  type Assignment,
+  instructionsSchema,
+  oldestEngineSchema,
+  predictionsSchema,
+} from '../../../course/grading/assignment.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 import { onSettingFromOtherTab, readSetting, writeSetting } from '../../state/settings.ts';
 import { lessonSources } from '../store/course.ts';
@@ -22,6 +27,7 @@ const entrySchema = v.looseObject({
   title: v.string(),
   instructions: instructionsSchema,
   predictions: predictionsSchema,
+  oldestEngine: oldestEngineSchema,
   items: v.array(v.object({ id: v.string(), source: v.exactOptional(v.string()) })),
   isShared: v.optional(v.boolean()),
   isDeleted: v.optional(v.boolean()),
@@ -41,11 +47,12 @@ function currentState(): OwnAssignments {
   const readable = Object.entries(readEntries()).flatMap(([id, entry]) =>
     v.is(entrySchema, entry) ? [{ ...entry, id }] : [],
   );
-  const plain = ({ id, title, instructions, predictions, items }: Assignment): Assignment => ({
+  const plain = ({ id, title, instructions, predictions, oldestEngine, items }: Assignment): Assignment => ({
     id,
     title,
     instructions,
     predictions,
+    oldestEngine,
     items,
   });
   return {
@@ -72,9 +79,9 @@ function updateEntry(id: string, changes: Partial<Entry>): void {
 }
 
 /** Stores an assignment, replacing the one with the same id. */
-export function saveAssignment({ id, title, instructions, predictions, items }: Assignment): void {
+export function saveAssignment({ id, title, instructions, predictions, oldestEngine, items }: Assignment): void {
   void askForPersistentStorage();
-  updateEntry(id, { title, instructions, predictions, items: [...items], isDeleted: false });
+  updateEntry(id, { title, instructions, predictions, oldestEngine, items: [...items], isDeleted: false });
 }
 
 export const markShared = (id: string): void => updateEntry(id, { isShared: true });

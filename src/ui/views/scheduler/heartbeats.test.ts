@@ -17,12 +17,12 @@ const beat = (from: string, at: number, more: Partial<Heartbeat> = {}): Heartbea
   from,
   at: at * SECOND,
   to: 'node1',
-  lost: null,
+  isLost: false,
   ...more,
 });
 
 it('lists the heartbeats that were sent and those that were missed', () => {
-  const beats = [beat('node2', 5), beat('node2', 20), beat('node3', 21, { lost: 'cut' })];
+  const beats = [beat('node2', 5), beat('node2', 20), beat('node3', 21, { isLost: true })];
   const rows = heartbeatRows(swarm(3, 'node2'), beats, 10 * SECOND);
   expect(
     rows.map(({ machine, heartbeats: beats }) => [machine, beats.map(({ at, isLost }) => [at / SECOND, isLost])]),

@@ -44,7 +44,7 @@ export function heartbeatRows(snapshot: Snapshot, heartbeats: readonly Heartbeat
       const { silence } = node;
       return {
         machine: machine.name,
-        heartbeats: (byMachine.get(machine.name) ?? []).map(({ at, lost }) => ({ at, isLost: lost !== null })),
+        heartbeats: (byMachine.get(machine.name) ?? []).map(({ at, isLost }) => ({ at, isLost })),
         grace:
           silence && !isCountdownIdle(node, snapshot)
             ? { missed: missedHeartbeats(silence, now), downAt: silence.downAt }

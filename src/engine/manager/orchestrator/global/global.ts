@@ -11,6 +11,7 @@ import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
 import type { LeaderContext } from '../../subsystem.ts';
+import { endedReason } from '../ended-reason.ts';
 import { initialOrchestrator, Orchestrator, type OrchestratorState, workOffInTurn } from '../orchestrator.ts';
 import { CHANGES_PER_TURN, isGlobal, removeServiceTasks } from '../service.ts';
 import { bySlot, slotKey } from '../slot.ts';
@@ -24,7 +25,6 @@ import {
   newTask,
   taskRefs,
 } from '../task.ts';
-import { endedReason, reasonFields } from '../task-reason.ts';
 
 interface GlobalState extends OrchestratorState {
   /** The tasks to restart. */
@@ -173,7 +173,7 @@ export class GlobalOrchestrator extends Orchestrator<GlobalState> {
     for (const task of inOrderOfCreation(transaction.tasksOfNode(nodeId))) {
       if (!isGlobal(transaction.get('service', task.serviceId))) continue;
       transaction.remove('task', task.id);
-      this.context.emit('task.reaped', taskRefs(task), reasonFields({ code: 'node-removed' }));
+      this.context.emit('task.reaped', taskRefs(task), { reasonCode: { code: 'node-removed' } });
     }
     return true;
   }

@@ -14,11 +14,11 @@ import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
 import type { LeaderContext } from '../../subsystem.ts';
+import { endedReason } from '../ended-reason.ts';
 import { initialOrchestrator, Orchestrator, type OrchestratorState, workOff } from '../orchestrator.ts';
 import { refusingSetting } from '../restart/restart.ts';
 import { CHANGES_PER_TURN, isGlobalJob, isJob, removeServiceTasks } from '../service.ts';
 import { createTask, fitsNode, isInvalidNode, isTerminal, newTask, setDesiredState } from '../task.ts';
-import { endedReason } from '../task-reason.ts';
 
 interface JobsState extends OrchestratorState {
   /** By job: how many tasks are held back by its concurrency, and since when that many have been. */

@@ -42,9 +42,9 @@ describe('scaling', () => {
   test('down removes the tasks and their history', () => {
     const leader = cluster({ replicas: 5 }).scale('web', 1).run(SETTLED);
     expect(leader.lines('web')).toHaveLength(1);
-    expect(
-      leader.events('task.desired').filter(({ data }) => data!.why === 'the service was scaled down'),
-    ).toHaveLength(4);
+    expect(leader.events('task.desired').filter(({ data }) => data!.reasonCode?.code === 'scaled-down')).toHaveLength(
+      4,
+    );
   });
 
   test('down keeps the desired number, even if the service is reconciled again before the surplus is gone', () => {
@@ -125,7 +125,9 @@ describe('nodes', () => {
 
   test('down briefly: that is the reported reason, although the node is back before the task is replaced', () => {
     const leader = cluster().setNode('n1', 'down').setNode('n1', 'ready').run(seconds(1));
-    expect(leader.events('task.created').at(-1)?.data?.why).toMatch(/node n1 is down$/);
+    expect(leader.events('task.created').at(-1)?.data?.reasonCode).toMatchObject({
+      because: { code: 'node-down', node: 'n1' },
+    });
   });
 
   test('back again: the old task is stopped, nothing moves back', () => {

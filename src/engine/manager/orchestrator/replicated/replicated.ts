@@ -10,6 +10,7 @@ import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
 import type { LeaderContext } from '../../subsystem.ts';
+import { endedReason } from '../ended-reason.ts';
 import { initialOrchestrator, Orchestrator, type OrchestratorState, workOff, workOffInTurn } from '../orchestrator.ts';
 import { CHANGES_PER_TURN, isReplicated, removeServiceTasks } from '../service.ts';
 import { numberedSlots } from '../slot.ts';
@@ -22,7 +23,6 @@ import {
   setDesiredState,
   taskRefs,
 } from '../task.ts';
-import { endedReason, reasonFields } from '../task-reason.ts';
 import { slotsToKeepFirst } from './scale-down.ts';
 
 interface ReplicatedState extends OrchestratorState {
@@ -202,7 +202,7 @@ export class ReplicatedOrchestrator extends Orchestrator<ReplicatedState> {
       if (added.has(task.slot)) continue;
       if (transaction.size >= CHANGES_PER_TURN) return false;
       transaction.remove('task', task.id);
-      this.context.emit('task.reaped', taskRefs(task), reasonFields({ code: 'slot-unused' }));
+      this.context.emit('task.reaped', taskRefs(task), { reasonCode: { code: 'slot-unused' } });
     }
     return true;
   }

@@ -63,7 +63,7 @@ test('a replacement whose node is lost briefly during its delay is replaced beca
   const leader = started({ delay: seconds(10) }).run(seconds(4));
   const { nodeId } = leader.tasks('web').find(({ desiredState }) => desiredState === TaskState.ready)!;
   leader.setNode(nodeId, 'down').run(seconds(1)).setNode(nodeId, 'ready').run(seconds(8));
-  expect(leader.events('task.created')[2]?.data?.why).toMatch(/node/);
+  expect(leader.events('task.created')[2]?.data?.reasonCode.because.code).toMatch(/^node-/);
 });
 
 describe('attempts', () => {

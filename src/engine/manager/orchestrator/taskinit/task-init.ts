@@ -12,7 +12,6 @@ import type { LeaderContext } from '../../subsystem.ts';
 import type { RestartSupervisor } from '../restart/restart.ts';
 import { bySlot } from '../slot.ts';
 import { inOrderOfCreation, taskRefs, taskTimestamp } from '../task.ts';
-import { reasonFields } from '../task-reason.ts';
 
 /** An orchestrator's hooks for taking over tasks when it starts. */
 export interface InitHandler {
@@ -63,5 +62,5 @@ function rebuildHistory(service: Service, slot: readonly Task[], restarts: Resta
 
 function removeOrphan(context: LeaderContext, transaction: Transaction, task: Task): void {
   transaction.remove('task', task.id);
-  context.emit('task.reaped', taskRefs(task), reasonFields({ code: 'service-gone' }));
+  context.emit('task.reaped', taskRefs(task), { reasonCode: { code: 'service-gone' } });
 }

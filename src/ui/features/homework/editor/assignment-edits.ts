@@ -4,7 +4,12 @@ import type { Lesson } from '../../../../course/format/lesson.ts';
 import { lessonFileOf } from '../../../../course/format/lesson-formats.ts';
 import { randomLetters } from '../../../../course/format/lesson-id.ts';
 import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
-import { type Assignment, type AssignmentItem, lessonOfItem } from '../../../../course/grading/assignment.ts';
+import {
+  type Assignment,
+  type AssignmentItem,
+  FORMAT_2_ENGINE,
+  lessonOfItem,
+} from '../../../../course/grading/assignment.ts';
 import { gradedSteps } from '../../../../course/grading/challenge.ts';
 import { claimedGrade } from '../../../../course/grading/grade.ts';
 import { isSameLayout, layoutOf, withoutRightAnswers } from '../../../../course/grading/work.ts';
@@ -17,7 +22,8 @@ const RANDOM_LETTERS = 6;
 
 /** The random letters keep two teachers' "Homework 1" apart. */
 export function newAssignment(title: string, items: readonly AssignmentItem[] = []): Assignment {
-  return { id: `${slugOf(title)}-${randomLetters(RANDOM_LETTERS)}`, title, predictions: 'unscored', items };
+  const id = `${slugOf(title)}-${randomLetters(RANDOM_LETTERS)}`;
+  return { id, title, predictions: 'unscored', oldestEngine: FORMAT_2_ENGINE, items };
 }
 
 /** Returns an item with the current source of a built-in or user lesson, or undefined if it has errors. */
