@@ -1,4 +1,5 @@
 /** Handing out a teacher's lesson: its link, web page, handout, scene, embed and video. */
+import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -24,9 +25,13 @@ async function handOut(swarm: SwarmPage, way: string, text = LESSON): Promise<vo
   await button(dialog(page, `Hand out ${TITLE}`), way).click();
 }
 
+const students: SwarmPage[] = [];
+test.afterEach(() => Promise.all(students.splice(0).map(({ page }) => page.context().close())));
+
 /** Another browser profile, which has none of the teacher's work. */
 async function student(browser: Browser, offline = false): Promise<SwarmPage> {
-  return new SwarmPage(await (await browser.newContext({ offline })).newPage());
+  students.push(new SwarmPage(await (await browser.newContext({ offline })).newPage()));
+  return students.at(-1)!;
 }
 
 async function playFirstChapter(swarm: SwarmPage): Promise<void> {
@@ -91,33 +96,41 @@ test('a password is replaced, unless the teacher keeps it @long', async ({ swarm
   await expect(await shownTo()).toContainText('DB_PASSWORD=Zq8vLk2x');
 });
 
-test('the saved web page works offline from a disk, and can save and print in turn', async ({
-  swarm,
-  browser,
-}, info) => {
-  const coming = swarm.page.waitForEvent('download');
-  await handOut(swarm, 'Save as a web page');
-  expect((await coming).suggestedFilename()).toBe('week-7-scaling-failures.html');
-  await (await coming).saveAs(info.outputPath('lesson.html'));
+/** Saves the next download, and returns its address on the disk. */
+async function savedPage(page: Page, save: () => Promise<void>): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent('download', { timeout: 100_000 }), save()]);
+  expect(download.suggestedFilename()).toBe('week-7-scaling-failures.html');
+  const path = test.info().outputPath(randomUUID(), download.suggestedFilename());
+  await download.saveAs(path);
+  return pathToFileURL(path).href;
+}
 
+test('the saved web page works offline from a disk', async ({ swarm, browser }) => {
+  const address = await savedPage(swarm.page, () => handOut(swarm, 'Save as a web page'));
+  const other = await student(browser, true);
+  const lesson = other.page.getByRole('region', { name: 'Lesson' });
+  await other.openRunning(address);
+  await playFirstChapter(other);
+  await expect(lesson).toContainText('web runs two tasks.');
+  await other.page.reload();
+  await expect(lesson).toContainText('A service');
+  expect(other.errors).toEqual([]);
+});
+
+test('a saved web page can save and print in turn @long', async ({ swarm, browser }) => {
+  test.slow();
   const other = await student(browser, true);
   const { page } = other;
-  await other.openRunning(pathToFileURL(info.outputPath('lesson.html')).href);
-  await playFirstChapter(other);
-  await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('web runs two tasks.');
-  await page.reload();
+  await other.openRunning(await savedPage(swarm.page, () => handOut(swarm, 'Save as a web page')));
   await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('A service');
-
   await button(page, 'Teach').click();
   await button(page, 'Hand out').click();
-  const copy = page.waitForEvent('download');
-  await button(page, 'Save as a web page').click();
-  await (await copy).saveAs(info.outputPath('copy.html'));
+  const copy = await savedPage(page, () => button(page, 'Save as a web page').click());
   await page.keyboard.press('Escape');
   await button(page, 'Print').click();
   await expect(dialog(page, 'Print')).toContainText('The handout is ready', { timeout: 60_000 });
   const third = await student(browser, true);
-  await third.openRunning(`${pathToFileURL(info.outputPath('copy.html')).href}?forcedownload=0`);
+  await third.openRunning(`${copy}?forcedownload=0`);
   await playFirstChapter(third);
   expect(await third.page.evaluate(() => document.lastChild?.textContent)).toContain('\nreact-dom ');
   expect([...other.errors, ...third.errors]).toEqual([]);

@@ -218,16 +218,11 @@ view: network
 view: scheduler
 view: raft
 view: overview
-panels:
-  - terminal
+panels: [ terminal ]
 url: http://node1/
 follow: true
-hide:
-  - network
-show:
-  - tasks
-  - managers
-  - caption
+hide: [ network ]
+show: [ tasks, managers, caption ]
 \`\`\`
 
 \`\`\`do
@@ -240,8 +235,7 @@ wait 5
 ## 
 
 \`\`\`step
-show:
-  - caption
+show: [ caption ]
 \`\`\`
 
 \`\`\`do

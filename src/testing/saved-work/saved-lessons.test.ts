@@ -4,6 +4,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { movesOf, solutionOf } from '../../course/format/lesson.ts';
 import { readLessonFile } from '../../course/format/lesson-formats.ts';
+import { DICTIONARY } from '../../course/links/dictionary.ts';
+import { unpackLesson } from '../../course/links/lesson-link.ts';
+import { sha256 } from '../../lib/sha256.ts';
 import { solve } from '../lessons/solve.ts';
 import { connect } from './page-calls.ts';
 
@@ -114,4 +117,12 @@ test('a puzzle keeps its picture and its feedback, and can be solved', async () 
     goals: [{ feedback: 'Two of three are a majority.' }, {}],
   });
   expect((await solve(lesson, 'solution')).problem).toBeNull();
+});
+
+test("a lesson's link unpacks to the same file, and its dictionary is unchanged", () => {
+  const link = readFileSync(new URL('../testdata/saved-v2/lecture.lesson-link.txt', import.meta.url), 'utf8');
+  const file = unpackLesson(link.trim().split('#l=')[1]);
+  expect(readLessonFile(file, 'own-a').steps).toHaveLength(19);
+  expect(sha256(file)).toBe('c72851c9485bc2b441c7a8d131415605da0f512cbce308a81aa8b011d0ebe1e7');
+  expect(sha256(DICTIONARY)).toBe('a1ab4497e89475e0986b81d5100756fe028ca5d6eb5abb203e63d243acf90d10');
 });

@@ -34,7 +34,8 @@ export function LinkLine({
           data-begin-here
           aria-label={label}
           value={address}
-          onFocus={(event) => event.target.select()}
+          // Selecting backwards keeps the beginning in sight, which says where the link leads.
+          onFocus={({ target }) => target.setSelectionRange(0, length, 'backward')}
           className={`${fieldClass} h-9 min-w-0 flex-1 font-mono text-small phone:h-11`}
         />
         <Button variant="primary" size="large" icon={copied === 'yes' ? Check : Copy} onClick={copy}>
