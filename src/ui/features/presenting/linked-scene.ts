@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { readLessonFile } from '../../../course/format/lesson-formats.ts';
 import { BadLesson } from '../../../course/format/markdown/mistake.ts';
 import { unpackLesson } from '../../../course/links/lesson-link.ts';
-import { talkOfSteps } from '../../../course/talks/lesson-talk.ts';
+import { talkOfLesson } from '../../../course/talks/lesson-talk.ts';
 import type { Talk } from '../../../course/talks/talk.ts';
 import { retrying } from '../../../lib/retry.ts';
 import { addPublishedSource } from '../../state/published-texts.ts';
@@ -29,5 +29,5 @@ function linkedTalk(packed: string): Talk {
   const count = lesson.steps.length;
   const chapters = chaptersIn(location.search, count);
   if (!chapters) throw new BadLesson(t`“chapters” must be a number or a range within 1-${count}.`);
-  return talkOfSteps(lesson, ...chapters);
+  return talkOfLesson(lesson, ...chapters);
 }
