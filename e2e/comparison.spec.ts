@@ -84,7 +84,7 @@ test('a link and a picture of a comparison have both sides', async ({ swarm, bro
   await compareWithChange(swarm, FOUR_MANAGERS);
   await otherSide(swarm);
   const { address } = await page.evaluate(() => window.swarmscope.share());
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByRole('button', { name: 'Share this moment' }).click();
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save a picture' }).click();
   const png = readFileSync(await (await saved).path());
