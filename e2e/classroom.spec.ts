@@ -47,10 +47,7 @@ test('a lesson is written, shared, solved in three ways and graded, and an edite
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
   await swarm.open();
   await press('Teach');
-  await press('Make a lesson');
-  await page.getByLabel('Lesson title').fill(TITLE);
-  await swarm.run('node1', 'docker service scale -d web=2');
-  await press('Edit as Markdown');
+  await press('Edit a copy');
   await page.getByLabel('Markdown of the lesson').fill(LESSON);
   await press('Save and close the editor');
   await press('Teach');

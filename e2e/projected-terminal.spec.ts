@@ -1,5 +1,6 @@
 /** The terminal in front of a class, the keys of slide programs, and a recorded demo. */
 import { expect, type Locator } from '@playwright/test';
+import { KeepPage } from './support/keep-page.ts';
 import { PresenterBar } from './support/presenter-bar.ts';
 import { test } from './support/swarm-page.ts';
 
@@ -66,19 +67,21 @@ test('the text size is remembered, for the desk and the projector separately @lo
   await expect(rows).toHaveCSS('font-size', '16px');
 });
 
-test('Present plays a recorded demo, with one press for each command @long', async ({ swarm, page }) => {
+test('Present plays a kept lecture, with one press for each chapter @long', async ({ swarm, page }) => {
   const presenter = new PresenterBar(page);
   const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
   await swarm.open();
-  await swarm.more('Teach');
-  await button('Make a lesson').click();
-  await expect(button('Present')).toBeDisabled();
   const terminal = await swarm.openTerminal('node1');
-  for (const command of ['docker service scale web=8', 'docker service ls']) {
+  for (const command of [
+    'docker service scale web=8',
+    'docker node update --availability pause node5',
+    'docker service ls',
+  ]) {
     await terminal.enter(command);
     await swarm.advance(15);
     await terminal.waitForPrompt();
   }
+  await new KeepPage(swarm).open();
   await button('Present').click();
   await presenter.expectAt(1);
   expect(await swarm.desiredTasks()).toHaveLength(6);

@@ -3,6 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { isPuzzle, outline } from '../src/course/outline.ts';
 import { HomeworkPage } from './support/homework-page.ts';
+import { KeepPage } from './support/keep-page.ts';
 import { LessonColumn } from './support/lesson-column.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
@@ -89,14 +90,15 @@ test('Show me starts over and names each move @long', async ({ swarm }) => {
   await expect(column.region).toContainText('Solved in 3 moves');
 });
 
-test('a recorded lesson has the moves that were not undone @long', async ({ swarm }) => {
+test('a kept lesson has the moves that were not undone @long', async ({ swarm }) => {
   await swarm.open('./?lens=raft&start=3+0');
-  await press(swarm, 'Teach', /^Make a lesson/);
-  const editor = swarm.page.getByRole('region', { name: 'Lesson editor' });
-  await expect(editor).toBeVisible();
   await press(swarm, 'Hold messages', 'Time out node2', 'Undo', 'Time out node3');
-  await expect(editor.getByLabel('Text, with buttons')).toHaveValue('[!raft-hold]\n[!raft-timeout node3]');
-  await expect(editor).toContainText('node3 is a candidate');
+  const keep = new KeepPage(swarm);
+  await keep.open();
+  await keep.expectSameEnd();
+  await expect(keep.chapter.getByLabel('Commands')).toHaveText('# Hold messages# Time out node3');
+  await keep.button('Make it an exercise').click();
+  await expect(keep.chapter).toContainText('node3 is a candidate');
 });
 
 test('an assigned puzzle earns its points, also after Undo @long', async ({ swarm }) => {

@@ -1,4 +1,4 @@
-/** The exports of the share dialog: images, video, terminal recordings, events, a script and a handout. */
+/** The exports of the share dialog: images, video, terminal recordings, events and a script. */
 
 import { readFile } from 'node:fs/promises';
 import { expect, type Locator, type Page } from '@playwright/test';
@@ -19,7 +19,7 @@ async function saved(page: Page, name: string): Promise<{ name: string; text: st
 
 const captionLead = (page: Page): Locator => page.locator('[data-caption] [role="status"] b').first();
 
-test('a moment exports as images, events, a script, an asciicast and a handout', async ({ swarm }) => {
+test('a moment exports as images, events, a script and an asciicast', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
@@ -73,13 +73,7 @@ test('a moment exports as images, events, a script, an asciicast and a handout',
   await isShown();
   await player.getByRole('button', { name: 'Close' }).click();
 
-  await swarm.blur();
-  await page.keyboard.press('Alt+m');
   await page.getByRole('button', { name: 'Share this moment' }).click();
-  const handout = await saved(page, 'Handout');
-  expect(handout.text).toContain(await captionLead(page).innerText());
-  expect(handout.text).toContain('src="data:image/png;base64,');
-
   await dialog.getByText('QR code').click();
   await expect(dialog.getByRole('img', { name: 'QR code of the link' })).toBeVisible();
 });

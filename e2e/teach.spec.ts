@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { seriousFindings } from './support/axe.ts';
 import { HomeworkPage } from './support/homework-page.ts';
+import { KeepPage } from './support/keep-page.ts';
 import { chooseIn, openFile } from './support/open.ts';
 import { type SwarmPage, test, waitForAutosave } from './support/swarm-page.ts';
 
@@ -108,22 +109,25 @@ test('an edit of a shared assignment is confirmed, or made in a copy @long', asy
   await expect(itemsIn(editor)).toHaveCount(3);
 });
 
-test('a recorded lesson earns points once a step is a challenge @long', async ({ swarm }) => {
+test('a kept lesson earns points once a chapter is an exercise @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  await button(page, 'Teach').click();
-  await button(page, 'Make a lesson').click();
-  await page.getByLabel('Lesson title').fill('Fewer tasks');
   await swarm.run('node1', 'docker service scale -d web=2');
   await swarm.advance(15);
-  await page.getByLabel('Goal: Running web tasks: 2').check();
+  const keep = new KeepPage(swarm);
+  await keep.open();
+  await page.getByLabel('Lesson title').fill('Fewer tasks');
+  await expect(keep.screen).toContainText('Saved under Teach.');
+  await page.keyboard.press('Escape');
   await button(page, 'Teach').click();
   await button(page, 'Share as an assignment').click();
   await expect(page.getByRole('dialog')).toContainText('“Fewer tasks” earns no points');
   const id = /^assignment: .+$/m.exec(await download(page))![0];
   await page.keyboard.press('Escape');
 
-  await page.getByLabel('Exercise, graded in an assignment').check();
+  await keep.open();
+  await keep.button('Make it an exercise').click();
+  await expect(keep.chapter).toContainText('Your solution meets the goals.');
   await page.reload();
   await button(page, 'Teach').click();
   await button(page, 'Share as an assignment').click();
@@ -149,8 +153,8 @@ test('a lesson is played before it is shared, and a problem leads to its line @l
   const link = page.getByLabel('Link to this assignment');
   await swarm.open();
   await button(page, 'Teach').click();
-  await page.getByLabel('Starting from:').selectOption({ label: 'Swarm in ten minutes' });
-  await button(page, 'Make a lesson').click();
+  await page.getByLabel('Lesson to copy').selectOption({ label: 'Swarm in ten minutes' });
+  await button(page, 'Edit a copy').click();
   await source.fill(LESSON + action + goal);
   for (const name of ['Teach', 'Share as an assignment']) await button(page, name).click();
   await expect(page.getByRole('dialog')).toContainText(/Line 11, step “Look”: .*“Two run”.*wbe/, { timeout: 60_000 });

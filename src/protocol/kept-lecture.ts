@@ -82,6 +82,8 @@ export interface TriedGoals {
   /** Each `check` is a lesson's check. */
   goals: readonly { say: string; check: unknown }[];
   fault: GoalFault | null;
+  /** A graded exercise begins in new shells. These commands give them the directory and the variables of the class's. */
+  preparation: readonly string[];
   /** The number of commands and faults without which the goals are not met. */
   needed: number;
 }

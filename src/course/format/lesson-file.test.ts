@@ -4,7 +4,7 @@ import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { resolveFault, toLessonFault } from './fault-text.ts';
 import type { Lesson } from './lesson.ts';
-import { readCheckText, readLesson, writeLesson } from './lesson-file.ts';
+import { readLesson, writeLesson } from './lesson-file.ts';
 import { writeMove } from './markdown/write-markdown.ts';
 import { isMove, parseMove } from './move.ts';
 
@@ -78,14 +78,6 @@ describe('a lesson file', () => {
       ],
     });
     expect(readLesson(text, 'own-a', true).steps).toHaveLength(2);
-  });
-});
-
-describe('a hand-written check', () => {
-  it('is accepted only if it is valid', () => {
-    expect(readCheckText('{"service":"web","running":{"min":3}}')).toEqual({ service: 'web', running: { min: 3 } });
-    expect(() => readCheckText('{"service"')).toThrow('not valid JSON');
-    expect(() => readCheckText('{"service":"web","runs":3}')).toThrow('The goal has an unknown check');
   });
 });
 

@@ -4,9 +4,8 @@ import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { scenarios } from '../../content/scenarios/scenarios.ts';
 import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
-import type { Check } from './check.ts';
 import type { Lesson, Step } from './lesson.ts';
-import { checkSchema, headerSchema, lessonSchema, MAX_LESSON, stepSchema } from './lesson-schema.ts';
+import { headerSchema, lessonSchema, MAX_LESSON, stepSchema } from './lesson-schema.ts';
 import { BadLesson } from './markdown/mistake.ts';
 import { isMove } from './move.ts';
 
@@ -55,11 +54,6 @@ export function readLesson(text: string, id: string, isDraft = false): Lesson {
     ...(lens && { lens }),
     steps: steps.map((step, index) => readStep(step, t`Step ${index + 1}`, isDraft)),
   };
-}
-
-/** Parses a check that an author wrote as JSON. Throws `BadLesson`. */
-export function readCheckText(text: string): Check {
-  return parse(checkSchema, parseJson(text, t`This check is not valid JSON.`), t`The goal`);
 }
 
 /** Returns the first text in brackets that is not a valid button, or null if there is none. */

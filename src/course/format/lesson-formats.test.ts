@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import { plainText } from './blocks.ts';
-import { lessonFileOf, readLessonFile, toEditorForm } from './lesson-formats.ts';
+import { buttonsOf } from './lesson.ts';
+import { draftAsMarkdown, lessonFileOf, readLessonFile } from './lesson-formats.ts';
 
 const read = (text) => readLessonFile(text, 'own-a');
 const formatOne = (...steps) =>
@@ -16,11 +17,19 @@ const step = {
   [SAVED_VIEW_KEY]: 'network',
 };
 
-describe('a lesson from the form', () => {
-  test('is saved as Markdown, which opens in the form again', () => {
+describe('a lesson of format 1', () => {
+  test('is saved as Markdown with all its parts', () => {
     const { text, extension } = lessonFileOf(formatOne(step));
     expect(extension).toBe('md');
-    expect(toEditorForm(read(text))).toEqual(formatOne(step));
+    const { text: _text, ...parts } = step;
+    const [saved] = read(text).steps;
+    expect(saved).toMatchObject(parts);
+    expect(buttonsOf(saved)).toEqual(buttonsOf(step));
+  });
+
+  test('opens in the editor although a button is invalid', () => {
+    const draft = { ...formatOne(step), steps: [{ title: 'One', text: ['See [oops] and [wait 5]'] }] };
+    expect(draftAsMarkdown(draft)).toContain('See `[oops]` and\n\n```do\nwait 5\n```');
   });
 
   test.each(['# a', '- a', '1. a', '> a', '---', '<b>a</b> *b* _c_ ~d~ \\ &amp; a|b', '``` a', 'a [ b'])(
@@ -49,10 +58,9 @@ describe('a lesson from the form', () => {
 
 describe('a lesson written in Markdown', () => {
   test.each(['- a list', '**bold**', '<!-- a note -->', '```run\nwait 1\n```'])(
-    'with %j is never put in the form',
+    'with %j is saved as it was written',
     (more) => {
       const source = `${lessonFileOf(formatOne(step)).text}\n${more}\n`;
-      expect(toEditorForm(read(source))).toBeNull();
       expect(lessonFileOf(read(source)).text).toBe(source);
     },
   );

@@ -1,10 +1,10 @@
 /** Chooses between the two formats of lesson files: JSON (format 1) and Markdown (format 2). */
-import type { Block } from './blocks.ts';
-import { buttonsOf, type Lesson, type Step, solutionOf } from './lesson.ts';
+import { buttonsOf, type Lesson, solutionOf } from './lesson.ts';
 import { firstInvalidButton, readLesson, writeLesson } from './lesson-file.ts';
 import { BadLesson, LessonMistake } from './markdown/mistake.ts';
 import { readAttempts, readMarkdownLesson } from './markdown/read-markdown.ts';
 import { writeMarkdownLesson, writeMove } from './markdown/write-markdown.ts';
+import { isMove } from './move.ts';
 
 /** Reads a file of either format. Throws `BadLesson`. */
 export function readLessonFile(text: string, id: string): Lesson {
@@ -41,26 +41,14 @@ export function lessonFileOf(lesson: Lesson): { text: string; extension: string;
     : { text, extension: 'md', type: 'text/markdown' };
 }
 
-/** Returns the lesson as the editor's form holds it, or null unless the form would write the very same file. */
-export function toEditorForm({ source, ...lesson }: Lesson): Lesson | null {
-  if (source === undefined) return lesson;
-  const steps = lesson.steps.map(({ blocks = [], ...step }): Step => ({ ...step, text: blocks.flatMap(formLines) }));
-  const form = { ...lesson, steps };
-  if (markdownOf(form) !== source) return null;
-  // The form's drafts are stored in format 1, which has fewer views and smaller limits.
-  try {
-    const stored = readLesson(writeLesson(form), lesson.id);
-    return markdownOf(stored) === source ? stored : null;
-  } catch (error) {
-    if (error instanceof BadLesson) return null;
-    throw error;
-  }
-}
-
-function formLines(block: Block): string[] {
-  if (block.kind === 'buttons') return block.moves.map((move) => `[${writeMove(move)}]`);
-  if (block.kind !== 'paragraph') return [];
-  return [block.text.map(({ kind, text }) => (kind === 'code' ? `\`${text}\`` : text)).join('')];
+/** Writes a draft of format 1 as Markdown, however incomplete it is. What is no valid button becomes code. */
+export function draftAsMarkdown(lesson: Lesson): string {
+  const repaired = (paragraph: string): string =>
+    paragraph.replace(/`[^`]+`|\[([^\]]+)\]/g, (all, inner?: string) =>
+      inner === undefined || isMove(inner) ? all : `\`${all}\``,
+    );
+  const steps = lesson.steps.map((step) => ({ ...step, text: step.text.map(repaired) }));
+  return writeMarkdownLesson({ ...lesson, steps });
 }
 
 /** Returns the line of the first mistake, or null if there is none or it concerns the whole file. */

@@ -35,11 +35,13 @@ export interface Lesson {
   /** The time that a learner needs. */
   minutes?: number;
   start: Start;
-  /** A saved session in link format, used instead of `start`. Recorded lessons start this way. */
+  /** A saved session in link format, used instead of `start`. A lesson without a named scenario starts this way. */
   moment?: string;
   /** Actions that run before the first step. */
   setup?: readonly string[];
   lens?: LessonView;
+  /** Each step builds on all that the earlier ones have done. A kept lecture is such a lesson. */
+  isLecture?: true;
   /** Like `hide` in every step. */
   hide?: readonly PagePart[];
   steps: readonly Step[];

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { lessonFileOf, readLessonFile, toEditorForm } from '../format/lesson-formats.ts';
+import { lessonFileOf, readLessonFile } from '../format/lesson-formats.ts';
 import { lessonDraft } from '../sheets/lesson-draft.ts';
 import { readSheet } from '../sheets/read-sheet.ts';
 import { readAssignment } from './assignment-file.ts';
@@ -109,7 +109,7 @@ test("the editor's form keeps the id, and each draft of a sheet gets its own", (
     steps: [{ title: 'B', text: ['C'] }],
   };
   const { text } = lessonFileOf(readLessonFile(JSON.stringify(json), 'own-a'));
-  expect(toEditorForm(readLessonFile(text, 'own-b'))?.fileId).toBe('abc');
+  expect(readLessonFile(text, 'own-b').fileId).toBe('abc');
   const document = { source: '# A\n\n~~~\ndocker ps\n~~~\n', corrections: {}, values: {} };
   const draftId = () => readLessonFile(lessonDraft(readSheet(document), document), '').fileId;
   expect(draftId()).not.toBe(draftId());

@@ -105,7 +105,10 @@ function misconceptionsOf(topic: Topic): string[] {
     case 'drain':
       return [t`The running containers move to other nodes, with their memory.`];
     case 'failure':
-      return [t`The running containers move to other nodes, with their memory.`, t`Swarm repairs the fault by itself.`];
+      return [
+        t`The running containers move to other nodes, with their memory.`,
+        t`Swarm reboots the node, or creates a new one.`,
+      ];
     case 'crash':
       return [t`The same container continues on another node.`, t`The service is removed.`];
     case 'repair':

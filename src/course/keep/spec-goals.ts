@@ -1,6 +1,7 @@
 /** Derives goals from the objects in the swarm's store: networks, secrets, configs, and the options of services. */
 import { t } from '@lingui/core/macro';
 import type * as api from '../../docker/engine-api.ts';
+import { type FieldGroup, fieldsOf } from '../../docker/service-fields.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { managerOf } from '../../stacks/failure-test/standing.ts';
@@ -38,30 +39,28 @@ interface Option {
   check: Check;
 }
 
-/** The fields of a service's spec, by the flag that sets them. */
-const FIELDS: Readonly<Record<string, string>> = {
-  '--endpoint-mode': 'EndpointSpec.Mode',
-  '--hostname': 'TaskTemplate.ContainerSpec.Hostname',
-  '--user': 'TaskTemplate.ContainerSpec.User',
-  '--workdir': 'TaskTemplate.ContainerSpec.Dir',
-  '--read-only': 'TaskTemplate.ContainerSpec.ReadOnly',
-  '--stop-grace-period': 'TaskTemplate.ContainerSpec.StopGracePeriod',
-  '--health-interval': 'TaskTemplate.ContainerSpec.Healthcheck.Interval',
-  '--health-retries': 'TaskTemplate.ContainerSpec.Healthcheck.Retries',
-  '--replicas-max-per-node': 'TaskTemplate.Placement.MaxReplicas',
-  '--limit-cpu': 'TaskTemplate.Resources.Limits.NanoCPUs',
-  '--limit-memory': 'TaskTemplate.Resources.Limits.MemoryBytes',
-  '--reserve-cpu': 'TaskTemplate.Resources.Reservations.NanoCPUs',
-  '--reserve-memory': 'TaskTemplate.Resources.Reservations.MemoryBytes',
-  '--restart-condition': 'TaskTemplate.RestartPolicy.Condition',
-  '--restart-delay': 'TaskTemplate.RestartPolicy.Delay',
-  '--restart-max-attempts': 'TaskTemplate.RestartPolicy.MaxAttempts',
-  '--update-parallelism': 'UpdateConfig.Parallelism',
-  '--update-delay': 'UpdateConfig.Delay',
-  '--update-failure-action': 'UpdateConfig.FailureAction',
-  '--update-monitor': 'UpdateConfig.Monitor',
-  '--update-order': 'UpdateConfig.Order',
+/** Where a service's spec has each group of regular fields. */
+const GROUP_PATHS: Readonly<Record<FieldGroup, string>> = {
+  container: 'TaskTemplate.ContainerSpec',
+  dns: 'TaskTemplate.ContainerSpec.DNSConfig',
+  health: 'TaskTemplate.ContainerSpec.Healthcheck',
+  placement: 'TaskTemplate.Placement',
+  limits: 'TaskTemplate.Resources.Limits',
+  reservations: 'TaskTemplate.Resources.Reservations',
+  restart: 'TaskTemplate.RestartPolicy',
+  update: 'UpdateConfig',
+  rollback: 'RollbackConfig',
+  endpoint: 'EndpointSpec',
 };
+
+/** The path of each field that has one value, by the flag that sets it. */
+const FIELDS: Readonly<Record<string, string>> = Object.fromEntries(
+  Object.entries(GROUP_PATHS).flatMap(([group, path]) =>
+    fieldsOf(group as FieldGroup).flatMap(([field, { flag, kind }]) =>
+      kind === 'list' ? [] : [[`--${flag}`, `${path}.${field}`]],
+    ),
+  ),
+);
 
 const MAX_TEXT = 200;
 const MAX_OPERANDS = 10;

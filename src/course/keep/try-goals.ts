@@ -1,7 +1,10 @@
 /** Derives a chapter's goals from its outcome, and tries them on copies of the cluster. */
 import { deepEqual } from '../../lib/deep-equal.ts';
+import { quoteForTrace } from '../../lib/text/quoting.ts';
 import type { GoalFault, TriedGoals } from '../../protocol/kept-lecture.ts';
+import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
+import { saveShell } from '../../shell/saved-shell.ts';
 import { serviceCommand } from '../../stacks/recreate/swarm-commands.ts';
 import type { Goal } from '../format/lesson.ts';
 import { parseMove } from '../format/move.ts';
@@ -26,7 +29,8 @@ export async function tryGoals(
     ),
     ...(before && after ? specGoals(before, after) : []),
   ];
-  const failed = (fault: GoalFault): TriedGoals => ({ goals, fault, needed: 0 });
+  const preparation = isExercise ? preparationFor(start.sandbox.runner, moves) : [];
+  const failed = (fault: GoalFault): TriedGoals => ({ goals, fault, preparation, needed: 0 });
   if (goals.length === 0) return failed({ is: 'none' });
   const solved = await attempt(start, goals, moves);
   if (!solved.wasDone) return failed({ is: 'unmet' });
@@ -38,8 +42,29 @@ export async function tryGoals(
     if (!partly.wasDone) needed++;
     else if (!deepEqual(outcomeOf(partly.world), outcomeOf(solved.world))) return failed({ is: 'loose', move });
   }
-  return { goals, fault: null, needed };
+  return { goals, fault: null, preparation, needed };
 }
+
+/** Returns the commands that bring a new shell on each of the moves' hosts to where the earlier chapters have left it. */
+function preparationFor(runner: CommandRunner, moves: readonly string[]): string[] {
+  const hosts = new Set(moves.map(parseMove).flatMap((move) => (move.kind === 'command' ? move.host : [])));
+  return [...hosts].flatMap((host) => {
+    const [shell, fresh] = [runner.scriptShell(host), runner.createShell(host)];
+    if (!shell || !fresh) return [];
+    const [{ cwd, variables }, atLogin] = [saveShell(shell), saveShell(fresh)];
+    const own = variables.filter(
+      ([name, value]) =>
+        !SET_BY_SHELL.test(name) && !atLogin.variables.some((other) => other[0] === name && other[1] === value),
+    );
+    const commands = [
+      ...(cwd === atLogin.cwd ? [] : [`cd ${quoteForTrace(cwd)}`]),
+      ...own.map(([name, value, isExported]) => `${isExported ? 'export ' : ''}${name}=${quoteForTrace(value)}`),
+    ];
+    return commands.length > 0 ? `${host}: ${commands.join('; ')}` : [];
+  });
+}
+
+const SET_BY_SHELL = /^(_|COLUMNS|LINES|PWD|OLDPWD|PIPESTATUS|REPLY|OPTIND|BASH_\w+)$/;
 
 /** Plays the moves as a student would, and gives the goals time. */
 async function attempt(start: StepPlayer, goals: readonly Goal[], moves: readonly string[]): Promise<StepPlayer> {

@@ -62,7 +62,7 @@ export function writeKeptLesson({ id, title, opening, chapters }: KeptLesson): s
     const heading = name(chapter.title) || t`Step ${index + 1}`;
     return [`## ${heading}`, ...(settings ? [fenced('step', settings)] : []), ...bodyOf(chapter, result)];
   });
-  return document({ id, title: name(title) || t`Untitled lesson`, ...startOf(opening) }, steps);
+  return document({ id, title: name(title) || t`Untitled lesson`, lecture: true, ...startOf(opening) }, steps);
 }
 
 function settingsOf({ form, shown, follows, url, moves }: KeptChapter, view: string | undefined): string | null {
@@ -96,12 +96,14 @@ function bodyOf(chapter: KeptChapter, { recap, commands, tried }: ChapterResult)
   const words = chapter.words.split(/\n\s*\n/).flatMap((text) => (text.trim() ? prose(text) : []));
   const goals = tried && tried.fault === null ? [fenced('goals', yaml(tried.goals))] : [];
   if (asked) return [...words, predict(prediction, [asked.answer[0] ?? '', asked.answer.slice(1).join(' ')], asked)];
-  if (form === 'prediction') return [...words, predict(prediction, recap), ...actions('do', moves), ...goals];
+  if (form === 'prediction')
+    return [...words, predict(prediction, answerOf({ recap, commands })), ...actions('do', moves), ...goals];
   if (form === 'exercise')
     return [
       ...(words.length > 0 ? words : [t`Meet the goals with commands of your own.`]),
+      ...actions('do', tried?.preparation ?? []),
       ...goals,
-      ...actions('solution', moves),
+      ...actions('solution', [...(tried?.preparation ?? []), ...moves]),
     ];
   const summary = recap.join(' ').trim();
   return [
@@ -110,6 +112,16 @@ function bodyOf(chapter: KeptChapter, { recap, commands, tried }: ChapterResult)
     ...(summary ? [`${RECAP_MARK}\n${prose(summary)}`] : []),
     ...outputOf(commands),
   ];
+}
+
+/** The right answer to a chapter's prediction, and its explanation. Without a recap, it is the last line of output. */
+export function answerOf({ recap, commands }: ChapterResult): ChapterResult['recap'] {
+  if (recap[0] !== '') return recap;
+  const line = commands.flatMap(({ output }) => output).findLast((one) => one.trim() !== '');
+  const printed = oneLine(line ?? '')
+    .replaceAll('`', "'")
+    .slice(0, MAX_NAME / 2);
+  return [printed ? t`It prints \`${printed}\`.` : t`It succeeds without any output.`, ''];
 }
 
 /** The text is literal, except for code in backquotes. */

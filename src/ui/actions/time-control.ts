@@ -105,3 +105,13 @@ export function neighbourSpeed(speed: number, direction: 1 | -1): number {
 function clampSpeed(speed: number): number {
   return Math.min(MAX_SPEED, Math.max(MIN_SPEED, speed));
 }
+
+/** Pauses behind a screen that covers the page. Returns a function that lets time go on, if it was playing. */
+export function pauseMeanwhile(): () => void {
+  const { playing } = requestedPlayback(useCluster.getState());
+  const { sessionNumber } = useCluster.getState();
+  if (playing) setPlaying(false);
+  return () => {
+    if (playing && useCluster.getState().sessionNumber === sessionNumber) setPlaying(true);
+  };
+}

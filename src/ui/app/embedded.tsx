@@ -27,6 +27,9 @@ import { Wall } from './wall.tsx';
 
 const FigureControl = lazyWithRetry(() => import('../features/reading/figure-control.ts'));
 
+/** The frame is only a picture, so its controls could not be used. */
+const IS_INERT = globalThis.frameElement?.hasAttribute('inert') ?? false;
+
 export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
   const hasPainted = useAfterFirstPaint();
   const isNarrow = useIsPhone();
@@ -77,7 +80,7 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
           <ProjectedTerminal />
         </ErrorBoundary>
       )}
-      <footer className="flex flex-none items-center justify-end pr-2">
+      <footer className={IS_INERT ? 'hidden' : 'flex flex-none items-center justify-end pr-2'}>
         {has('time') && (
           <section aria-label={t`Time`} className="min-w-0 flex-1">
             <ErrorBoundary>

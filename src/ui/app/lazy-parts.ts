@@ -35,6 +35,7 @@ export const dialogs: Record<DialogId, ComponentType> = {
   'what-if': lazyDialog(prefetched(() => import('../features/what-if/what-if-screen.tsx'))),
   lessons: lazyDialog(() => import('./course/chooser-dialog.tsx')),
   puzzles: lazyDialog(() => import('../features/lessons/course-map/puzzles-dialog.tsx')),
+  keep: lazyDialog(() => import('./course/keep-dialog.tsx')),
   teach: lazyDialog(() => import('./course/teach-dialog.tsx')),
   'assignment-link': lazyDialog(() => import('../features/homework/assignment-link-dialog.tsx')),
   review: lazyDialog(() => import('../features/lessons/review/review-dialog.tsx')),
@@ -78,6 +79,7 @@ export const watchWorker = (): Promise<void> =>
 export async function loadRemainingParts({ drops }: { drops: boolean }): Promise<void> {
   await Promise.all([
     watchWorker(),
+    retrying(() => import('./shown-notes.ts')).then(({ startShownNotes }) => startShownNotes()),
     retrying(() => import('../state/heartbeats.ts')).then(({ startHeartbeatLog }) => startHeartbeatLog()),
     retrying(() => import('../features/sharing/asciicast/record-cast.ts')).then(({ startRecordingCasts: startCasts }) =>
       startCasts(),

@@ -13,7 +13,7 @@ function browse(url: string): void {
 }
 
 async function draft(source: string): Promise<void> {
-  (await retrying(() => import('../features/authoring/lesson-recorder.ts'))).editMarkdown(source);
+  (await retrying(() => import('../features/authoring/edited-lesson.ts'))).editMarkdown(source);
 }
 
 export default function SheetColumn(): JSX.Element {

@@ -14,6 +14,7 @@ export type DialogId =
   | 'lessons'
   | 'puzzles'
   | 'teach'
+  | 'keep'
   | 'assignment-link'
   | 'glossary'
   | 'review'

@@ -97,6 +97,7 @@ function readAttempt(
     ...(minutes !== undefined && { minutes }),
     ...(moment !== undefined && { moment }),
     ...(view && { lens: view }),
+    ...(settings.lecture && { isLecture: true }),
     ...(hide && { hide }),
     ...(setup.length > 0 && { setup }),
     ...(pass !== undefined && { pass }),

@@ -125,6 +125,7 @@ export const frontMatterSchema = v.strictObject({
   cluster: v.optional(cluster),
   moment: v.optional(text(MAX_LESSON)),
   decisions: v.optional(decisionsSchema),
+  lecture: v.optional(v.boolean()),
   images: v.optional(list(name, MAX_LIST)),
   pass: v.optional(between(1, 100)),
   ask: v.optional(between(1, MAX_STEPS)),

@@ -1,4 +1,4 @@
-/** Writes a lesson from the editor's form, or from a file of format 1, as Markdown. */
+/** Writes a lesson of format 1 as Markdown, and has the parts from which other Markdown lessons are written. */
 import { Document, isMap, isScalar, isSeq, visit } from 'yaml';
 import { writeFault } from '../../../protocol/fault-syntax.ts';
 import type { Text } from '../blocks.ts';
@@ -6,7 +6,7 @@ import { blocksOf, correctAnswers, type Lesson, type Prediction, type Step } fro
 import type { Move } from '../move.ts';
 import { VIEWS } from './schemas.ts';
 
-/** Writes what the form can hold. A lesson that was read from Markdown has its `source` instead. */
+/** Writes what format 1 can hold. A lesson that was read from Markdown has its `source` instead. */
 export function writeMarkdownLesson({ fileId, title, about, start, moment, lens, steps }: Omit<Lesson, 'id'>): string {
   const startFields = moment === undefined ? { start: start.name } : { moment };
   const front = yaml({
@@ -87,7 +87,7 @@ function question(predict: Prediction): object {
   };
 }
 
-/** Writes a paragraph. The form's text is literal, so everything that Markdown would interpret is escaped. */
+/** Writes a paragraph. Its text is literal, so everything that Markdown would interpret is escaped. */
 export function paragraph(text: Text): string {
   const inlines = text.map(({ kind, text }) =>
     kind === 'code' ? `\`${text}\`` : text.replace(/[\\`*_[\]<~]/g, '\\$&'),

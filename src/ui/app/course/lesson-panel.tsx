@@ -5,14 +5,13 @@ import { ChevronDown, Pencil } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
-import { closeRecorder, editUserLesson, useRecorder } from '../../features/authoring/lesson-recorder.ts';
+import { editUserLesson, useEditedLesson } from '../../features/authoring/edited-lesson.ts';
 import { AssignmentButton, AssignmentNotes } from '../../features/lessons/assigned-parts.tsx';
 import { LessonEnd } from '../../features/lessons/lesson-end.tsx';
 import { LessonStep } from '../../features/lessons/lesson-step.tsx';
 import { LinkedLessonNote } from '../../features/lessons/linked-lesson-note.tsx';
 import { StepStrip } from '../../features/lessons/step-strip.tsx';
 import { ResumedNote } from '../../player/controls/resumed-note.tsx';
-import { presentLesson } from '../../player/handout/present-lesson.ts';
 import { useRunningHomework } from '../../player/homework/assigned-work.ts';
 import { chapterOf } from '../../player/store/lesson-lookup.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
@@ -22,28 +21,18 @@ import { setPanelExpanded } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { ColumnLoading } from '../loading.tsx';
 
-const LessonEditor = lazyWithRetry(async () => ({
-  default: (await import('../../features/authoring/lesson-editor.tsx')).LessonEditor,
-}));
+const SourceEditor = lazyWithRetry(() => import('../../features/authoring/source-editor.tsx'));
 
 export default function LessonPanel(): JSX.Element {
   const lesson = useLesson((state) => state.lesson);
   const stepIndex = useLesson((state) => state.stepIndex);
   const hasSkipped = useLesson((state) => state.skipped.length > 0);
-  const previewed = useRecorder((state) => state.previewed);
+  const previewed = useEditedLesson((state) => state.previewed);
   // This key resets a step's buttons when its cluster is restored. The page's first cluster is no restore.
   const sessionNumber = useCluster((state) => Math.max(1, state.sessionNumber));
   const homework = useRunningHomework();
   const isEditing = useGuide((state) => state.editingLesson);
-  if (isEditing)
-    return (
-      <LessonEditor
-        onPresent={(edited) => {
-          closeRecorder();
-          void presentLesson(edited);
-        }}
-      />
-    );
+  if (isEditing) return <SourceEditor />;
   if (!lesson) return <ColumnLoading />;
   const step = lesson.steps[stepIndex];
   const chapter = chapterOf(lesson);

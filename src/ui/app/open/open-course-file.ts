@@ -6,7 +6,7 @@ import { LessonMistake } from '../../../course/format/markdown/mistake.ts';
 import type { Assignment } from '../../../course/grading/assignment.ts';
 import { writeAssignment } from '../../../course/grading/assignment-file.ts';
 import { readTalk } from '../../../course/talks/read-talk.ts';
-import { editMarkdown } from '../../features/authoring/lesson-recorder.ts';
+import { editMarkdown } from '../../features/authoring/edited-lesson.ts';
 import { withSources } from '../../features/homework/editor/assignment-edits.ts';
 import { openFromAddress } from '../../features/homework/linked-lesson.ts';
 import { MAX_PROGRESS_FILE, mergeProgress, readProgressFile } from '../../features/lessons/course-map/progress-file.ts';

@@ -122,7 +122,7 @@ export function defaultEntries(): Entry[] {
   const simulated = [
     showEntry(t`Learn: all lessons`, () => openDialog('lessons'), KEYWORDS.learn),
     showEntry(t`Open a file, a link, pasted text or your saved work`, () => openDialog('open'), KEYWORDS.open),
-    showEntry(t`Teach: present, assign, grade, make a lesson`, () => openDialog('teach')),
+    showEntry(t`Teach: present, keep as a lesson, assign, grade`, () => openDialog('teach')),
   ];
   return [
     showEntry(t`Glossary`, () => openDialog('glossary')),

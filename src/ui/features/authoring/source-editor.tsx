@@ -4,21 +4,21 @@ import { type JSX, useMemo, useRef, useState } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { mistakeLine } from '../../../course/format/lesson-formats.ts';
 import { Button, CloseButton } from '../../components/button.tsx';
+import { presentLesson } from '../../player/handout/present-lesson.ts';
 import { PlaytestReport } from '../../player/playtest/playtest-report.tsx';
 import { downloadLesson } from '../../player/store/download-lesson.ts';
 import { draftProblem, useUserLessons } from '../../player/store/user-lessons.ts';
-import { changeSource, closeRecorder, previewLesson } from './lesson-recorder.ts';
+import { changeSource, closeEditor, previewLesson, useEditedLesson } from './edited-lesson.ts';
 
 /** The text area lies over an invisible copy of its text that carries the line numbers, so both must wrap alike. */
 const textClasses = 'font-mono text-small leading-5 whitespace-pre-wrap wrap-anywhere';
 
-interface Props {
-  lesson: Lesson;
-  source: string;
-  onPresent: (lesson: Lesson) => void;
+export default function SourceEditor(): JSX.Element | null {
+  const lesson = useEditedLesson((state) => state.lesson);
+  return lesson && <Editor lesson={lesson} source={lesson.source ?? ''} />;
 }
 
-export function SourceEditor({ lesson, source, onPresent }: Props): JSX.Element {
+function Editor({ lesson, source }: { lesson: Lesson; source: string }): JSX.Element {
   const isLost = useUserLessons((state) => state.isLost);
   const textArea = useRef<HTMLTextAreaElement>(null);
   const rows = useRef<HTMLDivElement>(null);
@@ -34,11 +34,15 @@ export function SourceEditor({ lesson, source, onPresent }: Props): JSX.Element 
     textArea.current?.setSelectionRange(start, start);
     rows.current?.children[line - 1]?.scrollIntoView({ block: 'center' });
   };
+  const present = (): void => {
+    closeEditor();
+    void presentLesson(lesson);
+  };
   return (
     <section aria-label={t`Lesson editor`} className="flex min-h-0 flex-1 flex-col">
       <header className="flex flex-none items-center gap-3 px-5 py-2 phone:px-3.5 phone:py-0">
         <h2 className="min-w-0 flex-1 truncate font-semibold">{lesson.title}</h2>
-        <CloseButton aria-label={t`Save and close the editor`} onClick={closeRecorder} />
+        <CloseButton aria-label={t`Save and close the editor`} onClick={closeEditor} />
       </header>
       <div className="min-h-0 flex-1 overflow-y-auto border-y border-line bg-well focus-within:border-accent">
         <div className="relative min-h-full py-2">
@@ -81,7 +85,7 @@ export function SourceEditor({ lesson, source, onPresent }: Props): JSX.Element 
         ) : (
           <Button onClick={() => goToLine(errorLine)}>{t`Go to line ${errorLine}`}</Button>
         )}
-        <Button disabled={problem !== null} onClick={() => onPresent(lesson)}>{t`Present`}</Button>
+        <Button disabled={problem !== null} onClick={present}>{t`Present`}</Button>
         <Button disabled={problem !== null} onClick={() => setPlaytestedSource(source)}>{t`Play the solution`}</Button>
         <Button
           onClick={() => {

@@ -2,16 +2,13 @@
 
 import { t } from '@lingui/core/macro';
 import { Download, Pencil } from 'lucide-react';
-import { type JSX, type ReactNode, useId, useState } from 'react';
-import { scenarios } from '../../../content/scenarios/scenarios.ts';
+import { type JSX, type ReactNode, useState } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { withNewFileId } from '../../../course/format/lesson-id.ts';
+import { KeepButton } from '../../actions/keep-button.tsx';
 import { Button, IconButton, RemoveButton } from '../../components/button.tsx';
-import { Form, optionElements, Select } from '../../components/fields.tsx';
+import { Form, Select } from '../../components/fields.tsx';
 import { ListButton } from '../../components/list-button.tsx';
-import { accentNote } from '../../components/surfaces.ts';
-import { useAttempt } from '../../components/use-attempt.ts';
-import { Failure } from '../../player/controls/failure.tsx';
 import { HandOutButton } from '../../player/handout/hand-out-buttons.tsx';
 import { presentLesson } from '../../player/handout/present-lesson.ts';
 import { useHomework } from '../../player/homework/homework-store.ts';
@@ -27,7 +24,7 @@ import {
   saveUserLesson,
   useUserLessons,
 } from '../../player/store/user-lessons.ts';
-import { editMarkdown, editUserLesson, recordLesson } from './lesson-recorder.ts';
+import { editMarkdown, editUserLesson } from './edited-lesson.ts';
 
 type LessonAction = (lesson: Lesson) => void;
 
@@ -73,8 +70,9 @@ export function LessonsToEdit({ onShare }: { onShare: LessonAction }): JSX.Eleme
           <SavedFileReport lesson={saved} />
         </div>
       )}
-      <p className="mb-2 text-t2">{t`Record what you do in a cluster, or edit a copy of a built-in lesson.`}</p>
-      <NewLessonForm />
+      <p className="mb-2 text-t2">{t`What you have just typed and clicked can become a lesson. Nothing needs to be recorded.`}</p>
+      <KeepButton variant="primary" className="mb-2" />
+      <CopyForm />
     </UserLessonList>
   );
 }
@@ -137,43 +135,21 @@ function UserLessonRow(props: { lesson: Lesson; onRemoved: LessonAction; childre
   );
 }
 
-const CURRENT_CLUSTER = 'here';
-/** Prefixes the option of a lesson to copy, since a lesson and a scenario can have the same name. */
-const COPY_PREFIX = 'copy:';
-
-function NewLessonForm() {
-  const { failure, attempt } = useAttempt();
-  const [from, setFrom] = useState(CURRENT_CLUSTER);
-  const [needed, setNeeded] = useState<string[] | null>(null);
-  const names = from === CURRENT_CLUSTER && needed?.join(', ');
-  const record = (kept: 'needed' | false): void => attempt(async () => void (await recordLesson(null, kept)));
-  const id = useId();
-  const submit = (): void => {
-    if (from.startsWith(COPY_PREFIX))
-      return editMarkdown(withNewFileId(lessonSources.get(from.slice(COPY_PREFIX.length))!));
-    attempt(async () => setNeeded(await recordLesson(scenarios.find(({ name }) => name === from) ?? null)));
-  };
+function CopyForm(): JSX.Element {
+  const [original, setOriginal] = useState(summaries[0]!.id);
   return (
-    <Form onSubmit={submit} className="flex flex-wrap items-center gap-2">
-      <Button type="submit">{t`Make a lesson`}</Button>
-      <label htmlFor={id} className="flex h-9 items-center text-t2 phone:h-11">
-        {t`Starting from:`}
-      </label>
-      <Select id={id} value={from} onChange={setFrom}>
-        <option value={CURRENT_CLUSTER}>{t`The current cluster`}</option>
-        <optgroup label={t`Scenarios`}>{optionElements(scenarios.map(({ name, title }) => [name, title]))}</optgroup>
-        <optgroup label={t`A copy of a lesson`}>
-          {optionElements(summaries.map(({ id, title }) => [COPY_PREFIX + id, title]))}
-        </optgroup>
-      </Select>
-      {names && (
-        <div role="alert" className={`${accentNote} flex basis-full flex-wrap items-center gap-2`}>
-          <p className="basis-full">{t`The cluster behaves differently with placeholders for: ${names}`}</p>
-          <Button onClick={() => record(false)}>{t`Use placeholders`}</Button>
-          <Button onClick={() => record('needed')}>{t`Put these values in the lesson`}</Button>
-        </div>
-      )}
-      <Failure message={failure} />
+    <Form
+      onSubmit={() => editMarkdown(withNewFileId(lessonSources.get(original)!))}
+      className="flex flex-wrap items-center gap-2"
+    >
+      <Select
+        aria-label={t`Lesson to copy`}
+        value={original}
+        options={summaries.map(({ id, title }) => [id, title])}
+        onChange={setOriginal}
+        className="min-w-0"
+      />
+      <Button type="submit">{t`Edit a copy`}</Button>
     </Form>
   );
 }

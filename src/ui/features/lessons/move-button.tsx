@@ -123,7 +123,11 @@ export function MoveButton({ move: writtenMove, position }: { move: Move; positi
           ) : (
             <span translate="no" className="min-w-0 font-mono text-small">
               <span className="text-t3">{host}$ </span>
-              <Words text={command} />
+              {command.includes('\n') ? (
+                <span className="whitespace-pre-wrap">{command}</span>
+              ) : (
+                <Words text={command} />
+              )}
             </span>
           )}
           {failure && (

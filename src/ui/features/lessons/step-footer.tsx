@@ -1,13 +1,14 @@
-/** The buttons below a lesson step: Back, Hint, Show me, Watch again and Next. Page Up and Down press Back and Next. */
+/** The buttons below a lesson step: Back, Hint, Show me, Play, Watch again and Next. Page Up and Down also page. */
 import { t } from '@lingui/core/macro';
+import { Play, RotateCcw } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
 import { type Step, solutionOf } from '../../../course/format/lesson.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import { onClicker } from '../../actions/clicker.ts';
 import { replayStory } from '../../actions/replay-story.ts';
-import { Button } from '../../components/button.tsx';
+import { Button, IconButton } from '../../components/button.tsx';
 import { useChallenge } from '../../player/homework/graded-challenge.ts';
-import { enterStep, showSolution } from '../../player/play/lesson-controller.ts';
+import { enterStep, playChapter, restoreCluster, showSolution } from '../../player/play/lesson-controller.ts';
 import {
   awaitsAnswer,
   canContinue,
@@ -41,6 +42,10 @@ export function StepFooter({ step, className }: { step: Step; className: string 
   const isReady = useLesson(canContinue);
   const offersHelp = step.goals !== undefined && !isDone && !isAwaitingAnswer;
   const solution = solutionOf(step).length > 0 ? { tooltip: t`Run the solution`, show: showSolution } : null;
+  const isChapter =
+    useLesson((state) => state.lesson?.isLecture && state.stepIndex === state.reached) &&
+    !step.goals &&
+    !isAwaitingAnswer;
   const next = useNextFocus(isReady);
   const back = useRef<HTMLButtonElement>(null);
   useEffect(
@@ -70,6 +75,18 @@ export function StepFooter({ step, className }: { step: Step; className: string 
           {t`Back`}
         </Button>
         {offersHelp && <HelpButtons isBusy={isBusy || isChecking} solution={solution} />}
+        {isChapter && solution && (
+          <Button icon={Play} disabled={isBusy} onClick={() => void playChapter()}>{t`Play all`}</Button>
+        )}
+        {isChapter && (
+          <IconButton
+            data-destructive
+            icon={RotateCcw}
+            disabled={isBusy}
+            aria-label={t`Restore the cluster`}
+            onClick={() => void restoreCluster()}
+          />
+        )}
         {story && <Button disabled={isBusy} onClick={() => void replayStory(story)}>{t`Watch again`}</Button>}
         {step.goals && !isAwaitingAnswer && (
           <div className="flex desktop:hidden">

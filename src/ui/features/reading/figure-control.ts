@@ -7,6 +7,7 @@ import { useEffect } from 'react';
 import { FOLLOW_PARTS } from '../../../course/steps/step-parts.ts';
 import { followRequest } from '../../actions/follow-request.ts';
 import { seekTo, setPlaying, showBranch } from '../../actions/time-control.ts';
+import type { FigureCue, FigureReport } from '../../player/figure/figure-scene.ts';
 import { waitForLatestSnapshot } from '../../player/play/lesson-moves.ts';
 import { applyStepSettings } from '../../player/play/step-presentation.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
@@ -16,7 +17,6 @@ import { hidePageParts } from '../../state/hidden-parts.ts';
 import { overridePresentationMode } from '../../state/settings.ts';
 import { dismissRecaps } from '../../state/stories.ts';
 import { fetchEventsSince, send } from '../../state/worker-client.ts';
-import type { FigureCue, FigureReport } from './figure-scene.ts';
 import { keepInSight } from './subject-in-sight.ts';
 
 export default function FigureControl(): null {

@@ -1,5 +1,5 @@
 /** Runs in a static lesson page. It loads the figure (the simulator in an iframe), and syncs it with the scrolling. */
-import type { FigureCue, FigureReport, FigureScene } from './figure-scene.ts';
+import type { FigureCue, FigureReport, FigureScene } from '../../player/figure/figure-scene.ts';
 
 /** A step is being read once it has risen to this share of the text's visible height. */
 const READING_LINE = 0.3;

@@ -5,7 +5,7 @@ import type { JSX } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { readableSteps, simulatorAddress } from '../../../course/reading/readable.ts';
 import type { RecordedLesson } from '../../../course/reading/recorded-lesson.ts';
-import { type FigureScene, figureSceneOf } from './figure-scene.ts';
+import { type FigureScene, figureSceneOf } from '../../player/figure/figure-scene.ts';
 import { RecordedPage } from './recorded-page.tsx';
 import { StepContent } from './step-content.tsx';
 import { TermList, termsOf } from './term-list.tsx';

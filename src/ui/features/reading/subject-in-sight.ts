@@ -1,11 +1,11 @@
 /** Runs in the simulator that a static lesson page embeds, and scrolls its view to what the step is about. */
 import type { LessonPanel } from '../../../course/format/lesson.ts';
+import type { StepSubject } from '../../player/figure/step-subject.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { followedIn } from '../../state/followed.ts';
 import { namedObject } from '../../state/named-object.ts';
 import { objectElements, watchObjectBoxes } from '../../views/canvas/objects/object-boxes.ts';
 import { scrollIntoContainer } from '../../views/canvas/reveal.ts';
-import type { StepSubject } from './step-subject.ts';
 
 /** The selectors of each tab's elements, the most relevant first. */
 const PANEL_SELECTORS: Partial<Record<LessonPanel, readonly string[]>> = {

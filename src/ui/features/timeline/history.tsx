@@ -1,6 +1,7 @@
 /** The History panel: the actions or the events that a search finds, and below them the branches and bookmarks. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect } from 'react';
+import { KeepButton } from '../../actions/keep-button.tsx';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { searchEvents, useSidePanel } from '../../state/side-panel.ts';
@@ -47,6 +48,7 @@ export function History({ canCompare }: { canCompare: boolean }): JSX.Element {
         <BranchList canCompare={canCompare} />
         <BookmarkList />
       </div>
+      <KeepButton size="small" className="mx-4 mb-2" />
     </div>
   );
 }

@@ -26,11 +26,12 @@ import type { MenuItem, MenuSection } from '../../components/menu.tsx';
 import { LoadingBar } from '../../components/progress-bar.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
-import { changeInquiry, noteAnswered } from '../../state/what-if.ts';
+import { changeInquiry } from '../../state/what-if.ts';
 import { call, hasOwnWorker } from '../../state/worker-client.ts';
 import { chartedMeasures, type Verdict, verdictOf } from './answer-words.ts';
 import { Chart } from './chart.tsx';
 import { makeChange } from './make-change.ts';
+import { noteAnswer } from './note-answer.ts';
 import { type Offer, offersFor } from './offers.ts';
 import { ExportButtons, Footer, Header, Headline, Progress, SHEET, Word } from './parts.tsx';
 import { ask, useWork, type Work } from './use-work.ts';
@@ -77,9 +78,8 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
   const headline = verdict?.headline;
   // biome-ignore lint/correctness/useExhaustiveDependencies: an answer is noted once, when it is complete.
   useEffect(() => {
-    if (!headline) return;
-    const asked = { ...inquiry, subject, setting: offer?.id ?? inquiry.setting, value: choice?.value, dots: undefined };
-    noteAnswered({ inquiry: asked, question: title, answer: headline, lines });
+    const asked = { ...inquiry, subject, setting: offer?.id ?? inquiry.setting, value: choice?.value };
+    if (verdict) void noteAnswer(asked, title, verdict);
   }, [answer, headline]);
 
   if (inquiry.dots && answer && work.state !== 'running') {

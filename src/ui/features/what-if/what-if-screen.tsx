@@ -6,14 +6,14 @@ import { readyQuestions } from '../../../content/scenarios/ready-questions.ts';
 import { type Inquiry, MANAGERS_TABLE, type Repeatable, type Subject, TABLE_ID } from '../../../protocol/what-if.ts';
 import { isSolvingExercise } from '../../actions/can-ask-what-if.ts';
 import { dispatchClick } from '../../actions/clicker.ts';
-import { setPlaying } from '../../actions/time-control.ts';
+import { pauseMeanwhile } from '../../actions/time-control.ts';
 import { Modal } from '../../components/dialog.tsx';
 import { ListButton } from '../../components/list-button.tsx';
 import type { MenuItem, MenuSection } from '../../components/menu.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { isPresenting } from '../../state/activity/activity.ts';
 import { useCapability } from '../../state/capabilities.ts';
-import { requestedPlayback, useCluster } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { changeInquiry, useInquiry } from '../../state/what-if.ts';
 import { call } from '../../state/worker-client.ts';
@@ -64,16 +64,6 @@ export default function WhatIfScreen(): JSX.Element {
       </div>
     </Modal>
   );
-}
-
-/** Returns a function that lets time go on, if it was playing. */
-function pauseMeanwhile(): () => void {
-  const { playing } = requestedPlayback(useCluster.getState());
-  const { sessionNumber } = useCluster.getState();
-  if (playing) setPlaying(false);
-  return () => {
-    if (playing && useCluster.getState().sessionNumber === sessionNumber) setPlaying(true);
-  };
 }
 
 /** In a talk, the clicker goes on with the scene. */

@@ -1,10 +1,5 @@
-/** The form fields of the editors for lessons and assignments. */
-import { t } from '@lingui/core/macro';
-import { type ComponentProps, type JSX, type ReactNode, useId, useState } from 'react';
-import type { Check } from '../../../course/format/check.ts';
-import { readCheckText } from '../../../course/format/lesson-file.ts';
-import { BadLesson } from '../../../course/format/markdown/mistake.ts';
-import { Alert } from '../../components/alert.tsx';
+/** The form fields of assignments and lab sheets. */
+import { type ComponentProps, type JSX, type ReactNode, useId } from 'react';
 import { fieldClass } from '../../components/control-classes.ts';
 
 export const wideField: string = `${fieldClass} w-full py-1.5`;
@@ -18,35 +13,6 @@ export function Labelled({ name, children }: { name: string; children: (id: stri
       </label>
       {children(id)}
     </div>
-  );
-}
-
-/** Edits a check as JSON. The change applies when the field loses the focus. */
-export function CheckField({ check, onChange }: { check: Check; onChange: (check: Check) => void }) {
-  const [text, setText] = useState(() => JSON.stringify(check));
-  const [failure, setFailure] = useState('');
-  const applyText = () => {
-    try {
-      onChange(readCheckText(text));
-      setFailure('');
-    } catch (error) {
-      if (!(error instanceof BadLesson)) throw error;
-      setFailure(error.message);
-    }
-  };
-  return (
-    <details className="mt-1 text-small">
-      <summary className="cursor-pointer phone:min-h-11">{t`Check (JSON)`}</summary>
-      <textarea
-        aria-label={t`Check (JSON)`}
-        rows={2}
-        value={text}
-        onChange={(event) => setText(event.target.value)}
-        onBlur={applyText}
-        className={`${wideField} mt-1 block font-mono break-all`}
-      />
-      <Alert message={failure} className="mt-1 text-danger" />
-    </details>
   );
 }
 

@@ -12,7 +12,7 @@
  */
 
 import { readDrift } from '../../../course/dead-ends/drift.ts';
-import { completingStep, type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
+import { buttonsOf, completingStep, type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
 import { type Move, parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';
 import { INCIDENT_COUNT, INCIDENT_STEPS, incident, isIncident } from '../../../course/incidents/incident.ts';
 import { isPuzzle } from '../../../course/outline.ts';
@@ -25,7 +25,7 @@ import { forgetResumption, hasLesson, prepareResumedActivity, useActivity } from
 import { enterHistory } from '../../state/activity/browser-history.ts';
 import { atActivityEnd, duringActivity, enterActivity, leaveActivity } from '../../state/activity/switching.ts';
 import { setClusterOwner } from '../../state/cluster-owner.ts';
-import { onNewSession, useCluster } from '../../state/cluster-store.ts';
+import { isUndone, onNewSession, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { choosePanel, closeGuide, expandPanel, showGuide } from '../../state/dock.ts';
 import { waitForClusterState } from '../../state/first-paint.ts';
@@ -364,7 +364,7 @@ function endLesson(): void {
   closeGuide();
 }
 
-/** Goes to a step. The first time, a graded challenge replaces the cluster by its own. */
+/** Goes to a step. The first time, a graded challenge gets a cluster of its own, and so may a lecture's step. */
 export const enterStep = (index: number): void => void afterLeavingStory(() => openStep(index));
 
 function openStep(index: number): void {
@@ -372,9 +372,19 @@ function openStep(index: number): void {
   const isRepair = lesson !== null && isIncident(lesson) && index === INCIDENT_STEPS.repair;
   if (!lesson) return;
   if (index < reached || visits[index]) return revisit(index);
-  if (!isRepair && challengeAt(get(), index)) void withFilesPreserved(() => enterChallenge(lesson, index));
+  const needsNewCluster = challengeAt(get(), index) || (lesson.isLecture && !isAsInClass(get()));
+  if (!isRepair && needsNewCluster) void withFilesPreserved(() => enterInNewCluster(lesson, index));
   else if (lesson.steps[index]?.run) void withFilesPreserved(() => showStep(index));
   else void showStep(index);
+}
+
+/** Returns false if the student has left out an action of the furthest step, or has changed the cluster besides. */
+function isAsInClass(state: LessonState): boolean {
+  const step = state.lesson?.steps[state.reached];
+  const { outcomes, hasRunSolution } = visitOf(state, state.reached);
+  if (!step || step.kind === 'challenge') return true;
+  const done = Object.values(outcomes).filter(({ serial }) => !isUndone(useCluster.getState(), serial));
+  return (hasRunSolution || done.length >= buttonsOf(step).length) && !hasDrifted();
 }
 
 function revisit(index: number): void {
@@ -385,7 +395,7 @@ function revisit(index: number): void {
   void runJob((signal) => seekToShownStep(signal).then(followEarlierRequest));
 }
 
-function enterChallenge(lesson: Lesson, index: number): Promise<void> {
+function enterInNewCluster(lesson: Lesson, index: number): Promise<void> {
   stopWatching();
   setPlaying(false);
   beginChallengeStep(index);
@@ -562,6 +572,21 @@ async function playSolution(lesson: Lesson, step: Step, signal: AbortSignal): Pr
   updateVisit(get().stepIndex, { hasRunSolution: true });
   playUnlessHeld();
   await playMoves(solutionOf(step), 'showing', signal);
+}
+
+/** Plays all actions of a lecture's step, from its start. */
+export async function playChapter(): Promise<void> {
+  const step = stepOf(get());
+  if (!step || get().busy) return;
+  const play = async (signal: AbortSignal): Promise<void> => {
+    const { outcomes, hasRunSolution } = visitOf(get());
+    const hasBegun = hasRunSolution || Object.keys(outcomes).length > 0 || hasDrifted();
+    if (hasBegun && !(await rebuildStep('asked', signal))) return;
+    updateVisit(get().stepIndex, { hasRunSolution: true });
+    playUnlessHeld();
+    await playMoves(buttonsOf(step), 'showing', signal);
+  };
+  await afterLeavingStory(() => withFilesPreserved(() => runJob(play)));
 }
 
 startStepFocus();

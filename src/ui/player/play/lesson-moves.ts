@@ -16,7 +16,7 @@ import { type CommandEnd, waitForCommandEnd } from '../../state/command-ends.ts'
 import { setSideBySide, setTerminalHost, showTerminal, useDock } from '../../state/dock.ts';
 import { waitForClusterState } from '../../state/first-paint.ts';
 import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
-import { call, causeFault, onTerminalOutput, send } from '../../state/worker-client.ts';
+import { call, causeFault, send } from '../../state/worker-client.ts';
 import { sendStepRequest } from './step-request.ts';
 import { slicesOf } from './time-slices.ts';
 
@@ -169,7 +169,7 @@ export async function withJoinTokens(command: string): Promise<string> {
 }
 
 /** Asks the leader for the join tokens. Returns null if there is no leader. */
-export async function fetchJoinTokens(): Promise<Record<'Worker' | 'Manager', string> | null> {
+async function fetchJoinTokens(): Promise<Record<'Worker' | 'Manager', string> | null> {
   const leader = (await latestSnapshot()).quorum?.leader;
   if (!leader) return null;
   const request = { method: 'GET', path: '/swarm' } as const;
@@ -180,23 +180,3 @@ export async function fetchJoinTokens(): Promise<Record<'Worker' | 'Manager', st
 
 /** The solution waits this long, in real time, for a command to finish. */
 const PROMPT_TIMEOUT_MS = 30_000;
-
-/** Resolves to true when the host's prompt returns, or to false after the timeout. */
-export function waitForPrompt(host: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    let seen = '';
-    const end = (hasPrompt: boolean): void => {
-      stop();
-      clearTimeout(timer);
-      resolve(hasPrompt);
-    };
-    const timer = setTimeout(() => end(false), PROMPT_TIMEOUT_MS);
-    const stop = onTerminalOutput((from, text) => {
-      if (from !== host) return;
-      seen = (seen + text).slice(-2000);
-      // Without its colour codes, the output ends in a prompt such as `docker@node1:~$ `.
-      const plain = seen.replace(/\u001b\[[0-9;?]*[A-Za-z]/g, '');
-      if (/\n[^\n]*:[~/][^\n]*\$ $/.test(plain)) end(true);
-    });
-  });
-}

@@ -77,6 +77,8 @@ function publish(): void {
   const differs =
     (isSettled || published.differs) &&
     watching?.step.kind !== 'challenge' &&
+    // A lecture's commands can be any shell code, whose changes would count as the student's.
+    !useLesson.getState().lesson?.isLecture &&
     !isPast(useCluster.getState()) &&
     hasDrifted();
   if (differs !== published.differs) setDiffers(differs);

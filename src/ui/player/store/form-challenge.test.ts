@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import { buttonsOf, type Lesson, type Step } from '../../../course/format/lesson.ts';
-import { lessonFileOf, readLessonFile, toEditorForm } from '../../../course/format/lesson-formats.ts';
+import { lessonFileOf, readLessonFile } from '../../../course/format/lesson-formats.ts';
 import { gradedSteps } from '../../../course/grading/challenge.ts';
-import { withSolutionAsButtons } from './form-challenge.ts';
 import { draftProblem, normalizeLesson, readStoredLessons, storedForm } from './user-lessons.ts';
 
 const step: Step = {
@@ -14,18 +13,17 @@ const step: Step = {
 };
 const recorded: Lesson = { id: 'own-a', title: 'Mine', about: '', start: scenarios[0]!, steps: [step] };
 
-test('a challenge of the form survives the storage', () => {
+test('a challenge of a draft survives the storage', () => {
   expect(readStoredLessons(JSON.stringify({ 'own-a': storedForm(recorded) }))).toEqual([recorded]);
 });
 
-test('its file is graded and shows no buttons, and opens in the form as it was', () => {
+test('its file is graded and shows no buttons', () => {
   const { text, extension } = lessonFileOf(normalizeLesson(recorded));
   const opened = readLessonFile(text, 'own-a');
   expect(extension).toBe('md');
   expect(gradedSteps(opened)).toEqual([0]);
   expect(buttonsOf(opened.steps[0]!)).toEqual([]);
   expect(opened.steps[0]!.solution).toEqual(['node1: docker service scale -d web=2', 'wait 5']);
-  expect(toEditorForm(opened)!.steps.map(withSolutionAsButtons)).toEqual([step]);
 });
 
 test('a challenge without a goal or with an invalid button is reported', () => {

@@ -1,6 +1,6 @@
 /**
- * Converts a challenge (an exercise step) between two forms. In the lesson editor, the author writes the solution as
- * buttons in the text, such as `[node1: docker node ls]`. For students, those move to the step's hidden `solution`.
+ * A draft of format 1 has the solution of a challenge (an exercise step) as buttons in its text,
+ * such as `[node1: docker node ls]`. For students, those move to the step's hidden `solution`.
  */
 import { buttonsOf, type Step, splitParagraph } from '../../../course/format/lesson.ts';
 import { firstInvalidButton } from '../../../course/format/lesson-file.ts';
@@ -20,12 +20,4 @@ function withoutButtons(paragraph: string): string {
     .map(({ kind, text }) => (kind === 'code' ? `\`${text}\`` : text))
     .join('')
     .trim();
-}
-
-/** The inverse of `withHiddenSolution`. A step that it would not restore stays as it is. */
-export function withSolutionAsButtons(step: Step): Step {
-  const { solution, ...rest } = step;
-  if (step.kind !== 'challenge' || !solution || solution.some((move) => /[\]\n]/.test(move))) return step;
-  if (firstInvalidButton(step.text) !== null || buttonsOf(step).length > 0) return step;
-  return { ...rest, text: [...step.text, ...solution.map((move) => `[${move}]`)] };
 }

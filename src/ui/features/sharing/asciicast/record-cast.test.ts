@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { handoutPage } from '../exports/handout.ts';
 import { castText, maskedOutput } from './record-cast.ts';
 
 test('a cast has a header and output whose timestamps never decrease', () => {
@@ -11,19 +10,6 @@ test('a cast has a header and output whose timestamps never decrease', () => {
   const [header, ...lines] = castText(written, 'node1', 80, 24).trim().split('\n');
   expect(JSON.parse(header!)).toMatchObject({ version: 2, width: 80, height: 24, title: 'node1' });
   expect(lines).toEqual(['[0,"o","$ "]', '[1.5,"o","ls\\r\\n"]', '[1.5,"o","back\\r\\n"]']);
-});
-
-test('a handout contains no script, whatever a caption says', () => {
-  const mark = {
-    at: 1_000_000,
-    caption: '<script>alert(1)</script>',
-    picture: 'data:image/png;base64,AA=="onerror="x',
-    world: 'w',
-  };
-  const page = handoutPage('<b>title', [mark], null);
-  expect(page).not.toContain('<script');
-  expect(page).not.toContain('"onerror');
-  expect(page).toContain("default-src 'none'");
 });
 
 test('masks a value that was typed key by key, and keeps the timing of other lines', async () => {

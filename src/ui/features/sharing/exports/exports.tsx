@@ -3,7 +3,6 @@
 import { t } from '@lingui/core/macro';
 import { Download, Image, Video } from 'lucide-react';
 import { type JSX, useState } from 'react';
-import { bookmarksOf, useBookmarks } from '../../../actions/bookmarks.ts';
 import { maskPrivateValues } from '../../../actions/mask-private-values.ts';
 import { MAX_LINK_LENGTH, type Shared } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
@@ -21,7 +20,6 @@ import { readCast } from '../asciicast/read-cast.ts';
 import { castHosts, castOf } from '../asciicast/record-cast.ts';
 import { baseFileName } from './base-file-name.ts';
 import { EmbedCode } from './embed-code.tsx';
-import { buildHandout } from './handout.ts';
 import { realSwarmScript } from './real-swarm-script.ts';
 import { viewAsSvg } from './view-svg.ts';
 
@@ -40,8 +38,6 @@ export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; ha
   const mask: Mask = hasPlaceholders ? (value, as = 'export') => maskPrivateValues(value, as) : unmasked;
   const [status, setStatus] = useState({ text: '', isBusy: false });
   const [host, setHost] = useState(() => castHosts()[0] ?? '');
-  const sessionNumber = useCluster((state) => state.sessionNumber);
-  const hasBookmarks = useBookmarks((state) => bookmarksOf(state, sessionNumber).length > 0);
   const link = shared && shared.address.length <= MAX_LINK_LENGTH ? shared.address : null;
   const baseName = baseFileName();
   /** Runs one export at a time. `work` returns the status message. */
@@ -65,7 +61,6 @@ export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; ha
     download(`${baseName}.png`, 'image/png', () =>
       pictureOfSides((side) => side.viewCanvas(undefined, mask)).then(pngOf),
     );
-  const saveHandout = () => download('swarmscope-handout.html', 'text/html', buildHandout);
   const saveSvg = () => download(`${baseName}.svg`, 'image/svg+xml', () => viewAsSvg(mask));
   const saveEvents = () => download(`${baseName}-events.json`, 'application/json', () => eventLog(mask));
   const saveScript = () => download(`${baseName}.sh`, 'text/plain', () => realSwarmScript(mask));
@@ -86,11 +81,7 @@ export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; ha
         </DialogButton>
       </div>
       <details className="mt-3">
-        <summary className="cursor-pointer py-0.5 text-t2">{t`Other formats: handout, SVG, script, embed…`}</summary>
-        <div className="mt-2 flex items-center gap-2 text-small text-t2">
-          <Button disabled={!hasBookmarks} onClick={saveHandout}>{t`Handout`}</Button>
-          {t`A printable page with a picture for each bookmark that you add in History.`}
-        </div>
+        <summary className="cursor-pointer py-0.5 text-t2">{t`Other formats: SVG, script, embed…`}</summary>
         <div className="mt-2 flex flex-wrap gap-2">
           <Button onClick={saveSvg}>{t`SVG image`}</Button>
           <Button onClick={saveEvents}>{t`Events as JSON`}</Button>

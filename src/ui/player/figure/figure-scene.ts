@@ -1,11 +1,11 @@
-/** The private messages between a static lesson page and its figure, which is the simulator in an iframe. */
+/** The private messages between a static lesson page, or the Keep screen, and its figure, which is the simulator in an iframe. */
 
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { LAYERS, PAGE_PARTS, type PagePart } from '../../../course/format/page-parts.ts';
 import type { RecordedStep, RunPosition, StepPositions } from '../../../course/reading/recorded-lesson.ts';
 import { hiddenParts } from '../../../course/steps/step-parts.ts';
 import type { RequestRef } from '../../../protocol/request-story.ts';
-import { type StepSettings, stepSettingsOf } from '../../player/play/step-settings.ts';
+import { type StepSettings, stepSettingsOf } from '../play/step-settings.ts';
 import { type StepSubject, subjectOf } from './step-subject.ts';
 
 /** Describes how the figure shows one step of the lesson. */

@@ -1,0 +1,45 @@
+/** The screen that keeps a lecture as a lesson. */
+import { expect, type Locator } from '@playwright/test';
+import type { SwarmPage } from './swarm-page.ts';
+
+export class KeepPage {
+  readonly screen: Locator;
+  readonly chapters: Locator;
+  /** The chapter that is shown. */
+  readonly chapter: Locator;
+  readonly #swarm: SwarmPage;
+
+  constructor(swarm: SwarmPage) {
+    this.#swarm = swarm;
+    this.screen = swarm.page.getByRole('dialog', { name: 'Keep as a lesson' });
+    this.chapters = this.screen.getByRole('list', { name: 'Chapters' }).getByRole('listitem');
+    this.chapter = this.screen.getByRole('region', { name: 'Chapter', exact: true });
+  }
+
+  button(name: string): Locator {
+    return this.screen.getByRole('button', { name, exact: true });
+  }
+
+  /** Opens it from Teach. */
+  async open(): Promise<void> {
+    const teach = this.#swarm.page.getByRole('button', { name: 'Teach', exact: true });
+    await ((await teach.isVisible()) ? teach.click() : this.#swarm.more('Teach'));
+    await this.#swarm.page.getByRole('dialog').getByRole('button', { name: 'Keep as a lesson' }).click();
+  }
+
+  async expectSameEnd(): Promise<void> {
+    await expect(this.screen.getByRole('status')).toContainText('The replay ends as your class did.', {
+      timeout: 120_000,
+    });
+  }
+
+  async show(title: string): Promise<void> {
+    await this.chapters.getByRole('button', { name: title }).click();
+  }
+
+  /** Returns the link for the class. */
+  async share(title: string | RegExp = /^Share /): Promise<string> {
+    await this.button('Share with the class').click();
+    return this.#swarm.page.getByRole('dialog', { name: title }).getByLabel('Link to this lesson').inputValue();
+  }
+}

@@ -1,0 +1,206 @@
+/**
+ * The state of the Keep screen. The draft is the lecture with the teacher's edits applied in order, so Undo drops the last
+ * one. Each change to what is played starts a new replay. An edited or used lesson is stored under Your lessons.
+ */
+import { t } from '@lingui/core/macro';
+import { create } from 'zustand';
+import { i18n } from '#i18n';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { newFileId } from '../../../course/format/lesson-id.ts';
+import { type Draft, type DraftChapter, draftOf, planOf, tickedOf } from '../../../course/keep/draft.ts';
+import { type ChapterResult, writeKeptLesson } from '../../../course/keep/write-lesson.ts';
+import type { KeptValues } from '../../../protocol/import.ts';
+import type { Lecture, LectureReplay, ReplayedChapter } from '../../../protocol/kept-lecture.ts';
+import { markdownDraft, newLessonId, saveUserLesson, useUserLessons } from '../../player/store/user-lessons.ts';
+import { historyKey, useCluster } from '../../state/cluster-store.ts';
+import { publishedTexts } from '../../state/published-texts.ts';
+import { call } from '../../state/worker-client.ts';
+
+export type RecapOf = (chapter: ReplayedChapter) => ChapterResult['recap'];
+
+interface Edit {
+  apply(draft: Draft): Draft;
+  /** The keystrokes in one field are one edit. */
+  field?: string | undefined;
+}
+
+export interface Replayed extends Omit<LectureReplay, 'chapters'> {
+  /** The plan that was played, as JSON. */
+  plan: string;
+  /** By the key of the draft's chapter. */
+  chapters: ReadonlyMap<number, ReplayedChapter & ChapterResult>;
+}
+
+interface KeepState {
+  lecture: Lecture | null;
+  privateValues: KeptValues;
+  draft: Draft | null;
+  edits: readonly Edit[];
+  undone: readonly Edit[];
+  /** The key of the chapter that is shown. */
+  selected: number;
+  /** The latest replay. It stays on the screen while the next one runs. */
+  replayed: Replayed | null;
+  /** Null until the draft has been replayed as it is now. */
+  lesson: Lesson | null;
+  failure: string;
+  isStored: boolean;
+}
+
+const EMPTY: KeepState = {
+  lecture: null,
+  privateValues: false,
+  draft: null,
+  edits: [],
+  undone: [],
+  selected: 0,
+  replayed: null,
+  lesson: null,
+  failure: '',
+  isStored: false,
+};
+
+export const useKeep = create<KeepState>()(() => EMPTY);
+
+const { getState: get, setState: set } = useKeep;
+
+/** What is being kept: a state of the history, and the ids of its lesson. */
+let kept: { history: string; lessonId: string; fileId: string; title: string; recapOf: RecapOf };
+/** The worker's run that is awaited, and the plan that it plays. */
+let awaited: { run: string; plan: string } | null = null;
+let runs = 0;
+let storedSource: string | undefined;
+
+const isAsStored = (): boolean =>
+  useUserLessons.getState().lessons.some(({ id, source }) => id === kept.lessonId && source === storedSource);
+
+/** Reads the current branch. The edits stay if it gives the same chapters as last time. */
+export function beginKeeping(recapOf: RecapOf): void {
+  const history = historyKey(useCluster.getState());
+  const before = get().lecture && kept.history === history ? get() : null;
+  const date = new Date().toLocaleDateString(i18n.locale, { dateStyle: 'long' });
+  const fresh = { history, lessonId: newLessonId(), fileId: newFileId(), title: t`Lecture of ${date}`, recapOf };
+  set({ ...EMPTY, privateValues: before?.privateValues ?? false });
+  void read((lecture) => {
+    const movesOf = ({ chapters }: Lecture): string =>
+      JSON.stringify(chapters.map(({ title, moves }) => [title, moves.filter((move) => !move.startsWith('wait '))]));
+    if (before?.lecture && movesOf(before.lecture) === movesOf(lecture)) {
+      const { edits, undone, selected, isStored } = before;
+      set({ edits, undone, selected, isStored: isStored && isAsStored() });
+      // What the teacher has since written in the Markdown editor stays, and further edits go to a new lesson.
+      if (isStored && !isAsStored()) kept = fresh;
+    } else {
+      kept = fresh;
+      set({ selected: Math.max(0, tickedOf(draftOf(lecture, ''))[0]?.key ?? 0) });
+    }
+  });
+}
+
+export function setPrivateValues(privateValues: KeptValues): void {
+  set({ privateValues, lesson: null });
+  void read();
+}
+
+/** Starts a run of the worker in place of the last one. Resolves to null if it fails, or another has replaced it. */
+async function inWorker<Result>(plan: string, work: (run: string) => Promise<Result | null>): Promise<Result | null> {
+  const own = { run: `keep-${++runs}`, plan };
+  const replaced = awaited;
+  awaited = own;
+  set({ failure: '' });
+  try {
+    if (replaced) await call({ call: 'cancel-playtest', run: replaced.run });
+    const result = awaited === own ? await work(own.run) : null;
+    return awaited === own ? result : null;
+  } catch (error) {
+    if (awaited === own) set({ failure: error instanceof Error ? error.message : String(error) });
+    return null;
+  } finally {
+    if (awaited === own) awaited = null;
+  }
+}
+
+const READING = '';
+
+async function read(onRead?: (lecture: Lecture) => void): Promise<void> {
+  const { privateValues } = get();
+  const lecture = await inWorker(
+    READING,
+    async (run) => (await call({ call: 'read-lecture', run, privateValues, published: publishedTexts() })).lecture,
+  );
+  if (!lecture) return;
+  onRead?.(lecture);
+  set({ lecture });
+  update();
+}
+
+/** Derives the draft and the lesson again, and replays the draft if that is due. */
+function update(): void {
+  const { lecture, edits, replayed } = get();
+  if (!lecture) return;
+  const draft = edits.reduce((before, { apply }) => apply(before), draftOf(lecture, kept.title));
+  const ticked = tickedOf(draft);
+  const plan = JSON.stringify(planOf(lecture, draft));
+  set({ draft, lesson: null });
+  if (ticked.length === 0 || awaited?.plan === READING) return;
+  if (replayed?.plan !== plan) return void (awaited?.plan !== plan && replay(lecture, draft, plan));
+  const chapters = ticked.map((chapter) => [chapter, replayed.chapters.get(chapter.key)!] as const);
+  const source = writeKeptLesson({ id: kept.fileId, title: draft.title, opening: lecture.opening, chapters });
+  set({ lesson: markdownDraft(source, kept.lessonId), failure: '' });
+  if (edits.length > 0 || get().isStored) storeLesson();
+}
+
+async function replay(lecture: Lecture, draft: Draft, plan: string): Promise<void> {
+  const result = await inWorker(
+    plan,
+    async (run) => (await call({ call: 'replay-lecture', run, plan: planOf(lecture, draft) })).replay,
+  );
+  const now = get();
+  // An Undo may have returned to the plan that is on the screen.
+  if (!result || !now.lecture || !now.draft || JSON.stringify(planOf(now.lecture, now.draft)) !== plan) return;
+  const chapters = tickedOf(draft).map(({ key }, index) => {
+    const chapter = result.chapters[index]!;
+    return [key, { ...chapter, recap: kept.recapOf(chapter) }] as const;
+  });
+  set({ replayed: { ...result, plan, chapters: new Map(chapters) } });
+  update();
+}
+
+export function storeLesson(): void {
+  const { lesson } = get();
+  if (!lesson) return;
+  saveUserLesson(lesson);
+  storedSource = lesson.source;
+  set({ isStored: true });
+}
+
+/** The Markdown editor takes the lesson over, so this screen must not overwrite it later. */
+export function handOver(): string {
+  storeLesson();
+  set(EMPTY);
+  return kept.lessonId;
+}
+
+export function edit(apply: Edit['apply'], field?: string): void {
+  const { edits } = get();
+  const continues = field !== undefined && edits.at(-1)?.field === field;
+  set({ edits: [...(continues ? edits.slice(0, -1) : edits), { apply, field }], undone: [] });
+  update();
+}
+
+export function undoEdit(): void {
+  const { edits, undone } = get();
+  set({ edits: edits.slice(0, -1), undone: [...undone, ...edits.slice(-1)] });
+  update();
+}
+
+export function redoEdit(): void {
+  const { edits, undone } = get();
+  set({ edits: [...edits, ...undone.slice(-1)], undone: undone.slice(0, -1) });
+  update();
+}
+
+export const selectChapter = (selected: number): void => set({ selected });
+
+/** A chapter that has been joined to an earlier one is shown as part of that. */
+export const selectedIn = ({ chapters }: Draft, selected: number): DraftChapter | undefined =>
+  chapters.findLast(({ key }) => key <= selected);

@@ -1,0 +1,74 @@
+/** Says whether the kept lesson can be handed out, and how its replay compares with the class. */
+import { plural, t } from '@lingui/core/macro';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { type Draft, type DraftChapter, labelsOf, tickedOf } from '../../../course/keep/draft.ts';
+import { LEADER_STATE, type LectureDifference, type TriedGoals } from '../../../protocol/kept-lecture.ts';
+import type { Replayed } from './keep-state.ts';
+
+export interface Verdict {
+  /** `differs` may be what the teacher wants, after unticking a chapter. `broken` keeps the lesson from leaving. */
+  is: 'waiting' | 'same' | 'differs' | 'broken';
+  text: string;
+  /** The key of the chapter that it is about. */
+  chapter?: number;
+}
+
+export function verdictOf(draft: Draft, replayed: Replayed | null, lesson: Lesson | null, failure: string): Verdict {
+  const ticked = tickedOf(draft);
+  if (ticked.length === 0) return { is: 'broken', text: t`Tick at least one chapter.` };
+  if (failure) return { is: 'broken', text: failure };
+  if (!lesson || !replayed) return { is: 'waiting', text: t`Replaying the lesson…` };
+  for (const chapter of ticked) {
+    const { title, key } = chapter;
+    const problem = problemOf(chapter, replayed.chapters.get(key)!.tried);
+    if (problem) return { is: 'broken', text: `${title}: ${problem}`, chapter: key };
+  }
+  if (lesson.steps.length === 0) return { is: 'broken', text: lesson.about };
+  const { difference } = replayed;
+  if (!difference) return { is: 'same', text: t`The replay ends as your class did.` };
+  const { title, key } = ticked[difference.chapter]!;
+  const reason = differenceText(difference);
+  return { is: 'differs', text: t`The replay differs from “${title}” on. ${reason}`, chapter: key };
+}
+
+function problemOf({ form, asked, prediction }: DraftChapter, tried: TriedGoals | undefined): string | null {
+  if (form === 'exercise') return tried?.fault ? triedText(tried) : null;
+  const isIncomplete = prediction.question.trim() === '' || prediction.wrong.every((answer) => answer.trim() === '');
+  return (asked || form === 'prediction') && isIncomplete ? t`Write a question and at least one wrong answer.` : null;
+}
+
+function differenceText(difference: LectureDifference): string {
+  if (difference.is === 'fails') {
+    const [command = ''] = labelsOf({ moves: [difference.move] });
+    const { message } = difference;
+    return t`“${command}” worked in class, but now fails: ${message}`;
+  }
+  const { name } = difference;
+  const [inClass, inReplay] = [difference.inClass ?? t`absent`, difference.inReplay ?? t`absent`];
+  return name === LEADER_STATE
+    ? t`The leader was ${inClass} in class, and is ${inReplay} in the replay.`
+    : t`${name} was “${inClass}” in class, and is “${inReplay}” in the replay.`;
+}
+
+/** The result of trying an exercise's goals. */
+export function triedText({ fault, needed }: TriedGoals): string {
+  if (!fault)
+    return plural(needed, {
+      0: 'Your solution meets the goals, and doing nothing does not.',
+      one: 'Your solution meets the goals. Doing nothing does not, and neither does leaving out the command that matters.',
+      other:
+        'Your solution meets the goals. Doing nothing does not, and neither does leaving out any of the # commands that matter.',
+    });
+  switch (fault.is) {
+    case 'none':
+      return t`This chapter changes nothing that a goal can check, so it cannot be an exercise.`;
+    case 'idle':
+      return t`The goals are met by waiting alone. Join this chapter to the one before it.`;
+    case 'unmet':
+      return t`Your commands meet the goals only by luck, or too late. Try a prediction instead.`;
+    case 'loose': {
+      const [command = ''] = labelsOf({ moves: [fault.move] });
+      return t`No goal notices if “${command}” is left out. Try a prediction instead.`;
+    }
+  }
+}
