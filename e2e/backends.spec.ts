@@ -133,5 +133,5 @@ test('the Network view leaves a trace of each call, and lets a failure be read @
 test('a talk on a small projector keeps the slots in sight @long', async ({ swarm }) => {
   await swarm.page.setViewportSize({ width: 1024, height: 768 });
   await swarm.page.goto('./?scene=worker-dies');
-  await expect(swarm.stage.getByRole('img', { name: 'Filled slots: 5 of 5' })).toBeInViewport({ ratio: 0.99 });
+  await expect(swarm.page.getByRole('img', { name: 'Filled slots: 5 of 5' })).toBeInViewport({ ratio: 0.99 });
 });

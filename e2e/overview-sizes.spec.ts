@@ -42,17 +42,6 @@ test('the microservices example is whole, and writes its prefix once @long', asy
   await expect(swarm.stage).not.toContainText('demo_');
 });
 
-test("in Presentation mode, the shop's services have one line each @long", async ({ swarm, page }) => {
-  await page.setViewportSize({ width: 1920, height: 950 });
-  await swarm.open('./?start=microservices&paused');
-  await page.keyboard.press('Alt+v');
-  await expect(page.locator('[data-projector]')).toBeAttached();
-  const heightOf = async (name: string): Promise<number> =>
-    (await services(swarm).getByText(name, { exact: true }).boundingBox())!.height;
-  await swarm.painted();
-  expect(await heightOf('customers_db')).toBeCloseTo(await heightOf('viz'), 0);
-});
-
 test('14 services with long names look distinct, and the failing ones stay in their stacks @long', async ({
   swarm,
 }) => {

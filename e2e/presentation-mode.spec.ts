@@ -128,6 +128,29 @@ test('an automatic layer comes and goes with its story, and a switch overrules i
   await expect(managers).toHaveAttribute('aria-pressed', 'false');
 });
 
+test("an automatic layer draws only the story's network, and a document is shown from its top @long", async ({
+  swarm,
+  page,
+}) => {
+  const presenter = new PresenterBar(page);
+  const lanes = swarm.stage.locator('[data-network-line]');
+  await swarm.open();
+  await page.keyboard.press('Alt+v');
+  await swarm.terminal('node1').waitForPrompt();
+  await page.keyboard.type('docker network create -d overlay backend\n');
+  await expect(presenter.command).toContainText('backend');
+  await swarm.advance(2);
+  await expect(lanes).toHaveAttribute('data-network-line', 'backend');
+  await page.keyboard.press('Alt+Shift+Digit3');
+  await expect(lanes).toHaveCount(2);
+
+  await page.keyboard.type('docker service inspect web\n');
+  await presenter.expectOutput('"Version"');
+  await expect(page.getByText(/^\d+ more lines$/)).toBeVisible();
+  await page.keyboard.type('pwd');
+  await presenter.expectOutput('$ pwd');
+});
+
 test('Alt+V works from the terminal, and a dialog is as large as the rest @long', async ({ swarm, page }) => {
   await swarm.open();
   await swarm.terminal('node1').enter('pwd');

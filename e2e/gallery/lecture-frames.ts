@@ -1,15 +1,17 @@
 /**
- * `npm run lectures SEED [LECTURE[:HEIGHT]...]` (after `npm run build`): types the lectures in Presentation mode, and captures
- * frames at moments that the seed chooses. Beside each, a text says what the engine's state was. With `all` for the
- * seed, it captures every line instead.
+ * `npm run lectures SEED [LECTURE[:HEIGHT]...]` (after `npm run build`): types the lectures in Presentation mode, and
+ * captures frames at moments that the seed chooses. Beside each, a text says what the engine's state was. With `all`
+ * for the seed, it captures every line instead.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { expect } from '@playwright/test';
+import { expect as hastyExpect } from '@playwright/test';
 import { Rng } from '../../src/course/incidents/rng.ts';
 import type { Snapshot } from '../../src/protocol/snapshot.ts';
 import { LECTURES, type Lecture } from '../../src/testing/gallery/lectures.ts';
 import type { SwarmPage } from '../support/swarm-page.ts';
 import { openCamera } from './camera.ts';
+
+const expect = hastyExpect.configure({ timeout: 60_000 });
 
 const FOLDER = 'gallery/lectures';
 const WINDOWS = [
@@ -94,10 +96,13 @@ async function give(swarm: SwarmPage, { name, lecture, frames }: Run): Promise<v
     }
     // The keys do not wait for each other, so that the page need not paint after each.
     await Promise.all([...type].map((key) => page.keyboard.press(key)));
+    // While time is paused, a request is sent on a copy of the cluster, and its caption ends when time moves.
+    if (type.startsWith('curl')) await page.evaluate(() => window.swarmscope.time.play());
     await page.keyboard.press('Enter');
     await expect(page.locator('[data-pinned-command]')).toContainText(type);
     // The worker may have to load the command's code first.
     await page.waitForTimeout(LOAD_MS);
+    await page.evaluate(() => window.swarmscope.time.pause());
     let passed = 0;
     for (const frame of frames.filter(({ line }) => line === index)) {
       await swarm.advance(frame.after - passed);

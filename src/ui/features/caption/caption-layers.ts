@@ -103,7 +103,7 @@ function layersOfStory(story: StoryView, snapshot: Snapshot): Layer[] {
   return networksOfStory(story, snapshot).length > 0 ? ['networks'] : [];
 }
 
-/** Returns true if the headline names a service that has a volume, or the story is about a node that holds one. */
+/** Returns true if the headline names a service that has a volume, or the story has got to the tasks of a node that holds one. */
 function isAboutVolumes(headline: string, story: StoryView | null, { services, machines }: Snapshot): boolean {
   const words = headline.split(/[^\w-]+/);
   const isNamed = (name: string): boolean => words.includes(name);
@@ -114,6 +114,7 @@ function isAboutVolumes(headline: string, story: StoryView | null, { services, m
   const exists = (source: string): boolean => volumesOn.some(({ named }) => named.some(({ name }) => name === source));
   return (
     story !== null &&
+    !['failed', 'heartbeats'].includes(currentOf(story).phase.is) &&
     (volumesOn.some(({ name, named }) => named.length > 0 && story.nodes.includes(name)) ||
       services.some(({ name, mounts }) => isNamed(name) && mounts?.some(({ source }) => exists(source))))
   );

@@ -12,7 +12,7 @@ import { throttled } from '../../state/throttle.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
 import type { TerminalFit } from './fit-tables.ts';
 import type { LastOutput } from './last-commands.ts';
-import { shownRows } from './shown-rows.ts';
+import { RESTING_ROWS, shownRows } from './shown-rows.ts';
 import { heightForTerminal } from './spare-height.ts';
 import { pinLastCommand } from './watch-commands.ts';
 
@@ -88,7 +88,7 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
     fitFontSize(output, height);
     const rowHeight = screen.offsetHeight / terminal.rows;
     const { first, count, earlier, more } = shownRows(readOutput(), {
-      most: Math.max(2, Math.floor(height / rowHeight)),
+      most: Math.max(stepHosts === null ? RESTING_ROWS : 2, Math.floor(height / rowHeight)),
       isLowered: loweringsAtLastCommand !== useDock.getState().lowerings,
       isScripted: stepHosts !== null && !isTyping,
     });

@@ -6,7 +6,7 @@ import { useLayers } from '../../state/layers.ts';
 const MIN_STAGE_HEIGHT = { overview: 140, other: 190 } as const;
 
 /** What the wires of a layer add to that. */
-const WIRES_HEIGHT = 64;
+const WIRES_HEIGHT = 100;
 
 /** What each further named task of the fullest node adds. Beyond `most` of them, they are squares anyway. */
 const TASKS = { included: 2, height: 26, most: 6 } as const;

@@ -5,6 +5,7 @@ import { serviceStylesOf } from '../../parts/columns/service-styles.ts';
 import { focused } from '../model/focused.ts';
 import { linksOf } from '../model/links.ts';
 import { overviewModel } from '../model/model.ts';
+import { subjectOf } from '../model/subject.ts';
 import { layoutOverview } from './layout.ts';
 
 const measure = (text, size) => text.length * size * 0.56;
@@ -34,6 +35,18 @@ test('wires give way before tasks, and the networks first', () => {
 test('nine tasks on a node keep their names at the height of a resting screen', () => {
   const tiles = [...layoutWith([], 300, testCluster(3, 2, web(45))).cards.values()].flatMap((card) => card.tiles);
   expect(tiles.map(({ face }) => face.size)).toEqual(Array(45).fill('line'));
+});
+
+test('during an update, the tasks that are being replaced are the subject', () => {
+  const snapshot = testCluster(1, 0, web(3));
+  const [first, ...others] = snapshot.tasks;
+  const tasks = [
+    { ...first, image: 'web:v2', state: 'starting' },
+    ...others.map((task) => ({ ...task, image: 'web:v1' })),
+  ];
+  const services = snapshot.services.map((service) => ({ ...service, image: 'web:v2' }));
+  const { model } = layoutWith([], 300, { ...snapshot, tasks, services });
+  expect(subjectOf(model, ['Updating', 'web'])).toEqual([`task:${first.id}`]);
 });
 
 test('a focus keeps the Raft links, or the sessions of its nodes', () => {

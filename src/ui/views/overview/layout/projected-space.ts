@@ -1,7 +1,10 @@
 /** Fits the Overview's layers to a projector's picture, whose height the terminal changes. */
+import { t } from '@lingui/core/macro';
 import type { Layer } from '../../../../course/format/page-parts.ts';
+import { NO_SERVICE } from '../../../look/identity.ts';
 import type { Space } from '../../parts/columns/frame.ts';
 import { CLIENTS_HEIGHT } from '../../parts/sizes.ts';
+import type { Tile } from '../../parts/tile.ts';
 import type { NodeModel, OverviewModel } from '../model/model.ts';
 
 /** The height of the Clients bar with one line. */
@@ -16,6 +19,12 @@ const withoutAddress = (node: NodeModel): NodeModel => ({
   ...node,
   notes: node.notes.filter(({ text }) => text !== node.address),
 });
+
+/** Tells a container of `docker run` from the tasks beside it. */
+const withStandaloneNote = (tile: Tile): Tile =>
+  tile.ref.startsWith('container:') && tile.hueIndex === NO_SERVICE && !tile.initial && tile.isPlain
+    ? { ...tile, isPlain: false, states: [t`Standalone`] }
+    : tile;
 
 /** Returns the model without the wires that would squeeze the cards, and the space in which to lay it out. */
 export function projected(model: OverviewModel, space: Space): [OverviewModel, Space] {
@@ -42,7 +51,11 @@ export function projected(model: OverviewModel, space: Space): [OverviewModel, S
   const hasTitle = pending.length > 0 || model.islands.length > 0 || model.following?.isExcerpt;
   const hasClients = layers.includes('clients');
   const hasSwarm = model.nodes.some(({ isInSwarm }) => isInSwarm);
-  const nodes = model.nodes.map((node) => (hasSwarm || node.tone === 'laptop' ? withoutAddress(node) : node));
+  const nodes = model.nodes
+    // The user's laptop leaves its column to the swarm, unless something happens there.
+    .filter(({ tone, tiles }) => tone !== 'laptop' || !hasSwarm || tiles.length > 0 || model.following)
+    .map((node) => (hasSwarm || node.tone === 'laptop' ? withoutAddress(node) : node))
+    .map((node) => ({ ...node, tiles: node.tiles.map(withStandaloneNote) }));
   const arcs = model.only === 'sessions' && !hasTitle ? 'sessions' : 'arcs';
   return [
     { ...model, nodes, layers, pending, networks: layers.includes('networks') ? model.networks : [] },

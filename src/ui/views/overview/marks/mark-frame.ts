@@ -83,8 +83,9 @@ export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
   const isNarrating = (snapshot.story?.phase.is ?? 'recap') !== 'recap';
   const isCalmed = layout.model.isCalmed || isBusy || fadesRoutineTraffic || isNarrating;
   const [hasClients, hasNetworks] = [layers.includes('clients'), layers.includes('networks')];
+  const hasInternal = hasNetworks && !layout.model.hidesInternalTraffic;
   const isShown = ({ request: { kind, endedAt } }: RequestMark): boolean =>
-    kind === 'typed' ? endedAt >= requestsFrom : kind === 'load' ? hasClients : hasNetworks;
+    kind === 'typed' ? endedAt >= requestsFrom : kind === 'load' ? hasClients : hasInternal;
   const steadyRequests = hasClients || hasNetworks ? requestMarks(snapshot, speed, isCalmed).filter(isShown) : [];
   const requests = chosenRequests.length > 0 ? chosenRequests : steadyRequests;
   // A message that will arrive gets its label before one that is lost does.

@@ -21,7 +21,7 @@ function withOnlyNetworks(model: OverviewModel, names: readonly string[]): Overv
       ...(!hasPorts && { ports: [], hostPorts: [], lackingPorts: [] }),
     }),
   );
-  return { ...model, networks, nodes };
+  return { ...model, networks, nodes, hidesInternalTraffic: true };
 }
 
 function withOnlyLinks(model: OverviewModel, managers: NonNullable<LayerFocus['managers']>): OverviewModel {

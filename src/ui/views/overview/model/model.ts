@@ -77,6 +77,8 @@ export interface OverviewModel extends ColumnPlan, Screen {
   isCalmed: boolean;
   /** Set if only one kind of link between the nodes is shown. */
   only?: 'raft' | 'sessions';
+  /** The requests between the services are left out. */
+  hidesInternalTraffic?: true;
   /** Set while a request is followed. */
   following?: Following;
 }

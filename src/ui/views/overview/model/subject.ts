@@ -8,7 +8,10 @@ import type { OverviewModel } from './model.ts';
 const MAX_HIGHLIGHTED = 4;
 
 /** Returns the tasks that `words` name, or else the nodes. A replaced task counts until its replacement runs. */
-export function subjectOf({ nodes, pending, following }: OverviewModel, words: readonly string[]): ObjectRef[] {
+export function subjectOf(
+  { nodes, pending, following, isProjected }: OverviewModel,
+  words: readonly string[],
+): ObjectRef[] {
   if (following) return [];
   const named = [...nodes.flatMap(({ tiles }) => tiles), ...pending].filter(
     ({ name, label, serviceId }) =>
@@ -19,6 +22,9 @@ export function subjectOf({ nodes, pending, following }: OverviewModel, words: r
     (generation ? generation === 'old' : look !== 'running') &&
     named.some((one) => one.name === name && one.generation !== 'old' && one.look === 'running');
   const tasks = named.filter((tile) => !isReplaced(tile));
+  // The headline of an update counts its tasks, and a class looks for those that are being replaced.
+  const changing = nodes.flatMap(({ tiles }) => tiles).filter(({ tag, look }) => tag && look !== 'running');
+  if (isProjected && tasks.length === 0) tasks.push(...changing);
   const refs =
     tasks.length > 0
       ? tasks.map(({ ref }) => ref)

@@ -61,7 +61,7 @@ const ROW = { least: 28, rowFrom: 64, most: 168 } as const;
 /** The heights of the title line, the leader's panel, a zone's bar and the registry. */
 export const EXTRA_HEIGHT = { title: 24, leader: 50, zone: 30, registry: 32 } as const;
 /** A projector's strip above the cards holds half a badge, and perhaps the title line, or low arcs without a title. */
-const PLAIN_STRIP = { nothing: 24, title: 46, sessions: 54 } as const;
+const PLAIN_STRIP = { nothing: 24, title: 50, sessions: 54 } as const;
 /** On a projector, the names of lanes that are this far apart stand below each other. */
 const NAME_PITCH = 16;
 const PHONE_WIDTH = 520;
@@ -197,7 +197,7 @@ function uprightFrame(
       : { x: EDGE, y: height - (projected ? inset - 6 : 0) };
   const boxes = startOffsets(gaps, left, w).map((x) => ({ x, y: top, w, h: bottom - top }));
   // A waiting task's halo reaches above its line.
-  const titleTop = projected?.above === 'title' ? 3 : 0;
+  const titleTop = projected?.above === 'title' ? 6 : 0;
   const title = { x: left, y: titleTop, w: (projected ? right : width - 44) - left, h: EXTRA_HEIGHT.title };
   const plainArcTop = top >= 64 ? EXTRA_HEIGHT.title + 1 : 4;
   return {
@@ -221,7 +221,7 @@ function uprightFrame(
           })
           .filter(({ y, text }) => y >= top && text.length > 0),
     arcTop: plan.isLeaderOpen ? EXTRA_HEIGHT.leader + 4 : plainArcTop,
-    tasksEnd: isBare ? bottom - 5 : Math.min(lastLane + pitch, ...lanes.values()) - (bodyHeight < 90 ? 5 : 10),
+    tasksEnd: isBare ? bottom - 8 : Math.min(lastLane + pitch, ...lanes.values()) - (bodyHeight < 90 ? 5 : 10),
     lanes,
     clientLine,
     footnote:
