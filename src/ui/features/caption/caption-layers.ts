@@ -32,7 +32,7 @@ const STEPS_ON_NODES: readonly StoryStep[] = [
   'job-completed',
 ];
 
-/** These matter whatever else the caption says, for as long as they last. */
+/** These matter whatever the caption says, except for a typed request, for as long as they last. */
 const LASTING: readonly Finding['code'][] = ['quorum-lost', 'no-manager', 'no-leader', 'partition', 'raft-held'];
 
 const LAYER_OF_FINDING: Partial<Record<Finding['code'], Layer>> = {
@@ -75,7 +75,7 @@ export function layersOfCaption(caption: Told, snapshot: Snapshot): [Layer[], La
     'services',
     // One thing is prominent at a time, so a story's side effects bring no wires.
     ...toldLayers.filter((layer) => topic === 'finding' || layer === 'volumes'),
-    hasLasting && 'managers',
+    hasLasting && topic !== 'request' && 'managers',
     (topic === 'request' || topic === 'followed-request') && 'networks',
     // A request that is lost on its way to a node shows that a load balancer has not heard the news.
     topic === 'request' && snapshot.network?.requests?.findLast(({ kind }) => kind === 'typed')?.lostTowards
@@ -95,7 +95,7 @@ export function layersOfCaption(caption: Told, snapshot: Snapshot): [Layer[], La
 
 function layersOfStory(story: StoryView, snapshot: Snapshot): Layer[] {
   const { phase, steps, step } = currentOf(story);
-  if (phase.is === 'still-serving') return ['clients'];
+  if (phase.is === 'still-serving') return snapshot.network?.loads.length ? ['clients'] : [];
   if (phase.is !== 'recap') {
     const hasGroup = snapshot.machines.filter(({ role }) => role !== null).length > 1;
     return hasGroup && !STEPS_ON_NODES.includes(steps[step]!) ? ['managers'] : [];
