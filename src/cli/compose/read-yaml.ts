@@ -113,6 +113,13 @@ export function firstDocument(text: string, lines: LineCounter): Document.Parsed
   return document;
 }
 
+/** Returns the offset of the first further document that has content, which Docker does not read. */
+export function secondDocumentAt(text: string): number | null {
+  if (!/^(---|\.\.\.)/m.test(text)) return null;
+  const [, ...others] = [...new Parser().parse(text)].filter((token) => token.type === 'document');
+  return others.find(({ value }) => value !== undefined)?.offset ?? null;
+}
+
 /**
  * A document ends after a top-level scalar or flow collection, whatever follows. A block extends to the end of the
  * text.

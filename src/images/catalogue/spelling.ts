@@ -3,7 +3,7 @@ import { memoized } from '../../lib/memoized.ts';
 import { isOneEditApart } from '../../lib/spelling-suggestions.ts';
 import { MODELLED_IMAGES, SERVER_IMAGES } from './entries.ts';
 
-const WELL_KNOWN = Object.keys({ ...MODELLED_IMAGES, ...SERVER_IMAGES });
+export const WELL_KNOWN: readonly string[] = Object.keys({ ...MODELLED_IMAGES, ...SERVER_IMAGES });
 /** Real repositories that are one edit away from a well-known one. */
 const LOOKALIKES = ['jruby', 'mono', 'portainer/portainer-ee', 'sonatype/nexus'];
 /** Products whose image has another name, and which have no official image of their own name. */

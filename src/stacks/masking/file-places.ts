@@ -1,7 +1,7 @@
 /** Says which places a file has: a stack file's values, an env file's variables, a secret, or text. */
 import { isPair, isScalar, isSeq, LineCounter, type Scalar, visit } from 'yaml';
 import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
-import { firstDocument, withIndentedQuotes } from '../../cli/compose/read-yaml.ts';
+import { firstDocument, secondDocumentAt, withIndentedQuotes } from '../../cli/compose/read-yaml.ts';
 import { resolveScalar } from '../../cli/compose/resolve-scalar.ts';
 import { namedPaths, outlineOf } from '../../cli/compose/stack-references.ts';
 import { cached } from '../../lib/cached.ts';
@@ -82,10 +82,10 @@ export class ProjectFiles {
     const source = role === 'stack' ? withIndentedQuotes(text.replace(/\r(?!\n)/g, '\n')) : text;
     // What lies between the values is keys, punctuation and comments. Docker quotes a bad line of an env file.
     const isParsed = role === 'stack' && this.#partsOf(role, text).length > 0;
+    const unparsed = (rest: string): string =>
+      rest.replace(/^.+$/gm, (line) => rewrite(line, { kind: /^\s*#|= *$/.test(line) ? 'text' : 'value', holder }));
     const between = (rest: string): string =>
-      isParsed
-        ? rest.replace(/#.*/g, (comment) => rewrite(comment, { kind: 'text', holder }))
-        : rest.replace(/^.+$/gm, (line) => rewrite(line, { kind: /^\s*#|= *$/.test(line) ? 'text' : 'value', holder }));
+      isParsed ? rest.replace(/#.*/g, (comment) => rewrite(comment, { kind: 'text', holder })) : unparsed(rest);
     let [result, done] = ['', 0];
     for (const part of this.#partsOf(role, text)) {
       const { name = '' } = part.place;
@@ -99,7 +99,8 @@ export class ProjectFiles {
       result += between(source.slice(done, part.from)) + (masked === part.text ? written : spelled);
       done = part.to;
     }
-    result += between(source.slice(done));
+    const end = Math.max(done, (isParsed ? secondDocumentAt(source) : null) ?? source.length);
+    result += between(source.slice(done, end)) + unparsed(source.slice(end));
     return result === source ? text : result;
   }
 

@@ -1,4 +1,5 @@
 /** The third rule: a word is private unless it is plainly harmless. */
+import { withoutCommentMarks } from './enclosures.ts';
 import type { PlaceKind, Span } from './place.ts';
 
 /** Quotes, brackets and separators end a word. Other punctuation may be part of a password. */
@@ -43,6 +44,19 @@ export function isIdentifier(word: string, isKnown: IsKnown = () => false): bool
   });
 }
 
+/**
+ * True for a word that has a number or a sign as people add them to a password: `Leopard_77`, `Lion77`, `summer-2024`
+ * or `red!fox`. Programs print numbered names such as `worker-1`.
+ */
+function isDecorated(word: string, isPrinted: boolean, isKnown: IsKnown): boolean {
+  if (/\p{L}{3}[!#~^$]+[\p{L}\d]|\p{L}{3}_+\d+$|^\d+_+\p{L}{3}/u.test(word)) return true;
+  if (/(^|[^\p{L}\d])\p{Lu}\p{Ll}{2}/u.test(word) && /\d$|^\d/.test(word)) return !isPrinted || !/[.-]/.test(word);
+  const [, letters, digits] = /^(\p{L}{3,})[.-](\d+)$/u.exec(word) ?? [];
+  return !isPrinted && letters !== undefined && !isIdentifier(letters + digits, isKnown);
+}
+
+/** What precedes a further string among the arguments of a call that logs in. */
+const IN_LOGIN = /(connect(ion)?|log[io]n|auth\w*|credentials?|client)\([^()]*,\s*["']$/i;
 /** What precedes the name of a variable, a field of a template, or a segment of a path. */
 const BEFORE_NAME = /(\$\{?|:\/\/[^\s?"']*\/|\{\{-? ?(\w+ )?|(^|[\s"'=:,(<>])[.~]{0,2}(\/[^\s"'=:,/]*)*\/)$/;
 
@@ -63,13 +77,16 @@ export function privateWordsIn(original: string, kind: PlaceKind, isKnown: IsKno
     const isName =
       /^[$.-]/.test(whole) || /^(=(?!=)|:\s|":|\()/.test(after) || DOTTED.test(word) || BEFORE_NAME.test(before);
     // A script or a Dockerfile sets variables too.
-    const isAssigned = /(?<![\w$])[A-Z][A-Z\d_]*=["']?$/.test(before);
+    const isAssigned = /(?<![\w$])[A-Z][A-Z\d_]*=["']?$/.test(before) || IN_LOGIN.test(before);
+    const unknown = word.split('.').filter((part) => !isKnown(part));
     const rest = piecesOf(word).filter((piece) => !IDS[kind]?.test(piece));
     const isHarmless =
       isName || (kind !== 'value' && !isAssigned)
-        ? isIdentifier(rest.join('.'), isKnown)
+        ? isIdentifier(rest.join('.'), isKnown) && (isName || !isDecorated(unknown.join('.'), kind in IDS, isKnown))
         : rest.every((piece) => piece.length === 1 || NUMBER.test(piece));
-    if (!isHarmless) spans.push({ from, to: from + whole.replace(/\.+$/, '').length });
+    if (isHarmless) continue;
+    const span = { from, to: from + whole.replace(/\.+$/, '').length };
+    spans.push(kind === 'value' ? span : withoutCommentMarks(text, span));
   }
   if (kind === 'value' && text.includes('@'))
     for (const { 0: email, index: from } of text.matchAll(EMAIL))

@@ -2,6 +2,7 @@
 import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../lib/base64.ts';
 import { parseJson } from '../../lib/parse-json.ts';
 import { type Fields, fieldsOf } from '../../protocol/untrusted.ts';
+import { rewriteMisplaced } from './misplaced-password.ts';
 import type { Holder, Place, PlaceKind, Rewrite } from './place.ts';
 
 export interface Surroundings {
@@ -34,6 +35,10 @@ const SIMULATED_ADDRESS = /^(192\.168\.99\.|127\.|[a-z][\w-]*(:|$))/i;
 export function settingPlace(name: string, holder?: Holder): Place {
   return { kind: DOCKERS_OWN.test(name) ? 'name' : SYNTAX.test(name) ? 'text' : 'value', name, holder };
 }
+
+/** A node's label is a value, unless it has the form of a zone or a class of hardware, such as `eu-west-1a`. */
+const kindOfNodeLabel = (text: string): PlaceKind =>
+  /^[a-z\d]+([._-][a-z\d]+)*$/.test(text.trim()) ? 'text' : 'value';
 
 /** Returns a copy of a JSON value, with each text rewritten. */
 export function mapPlaces<Value>(value: Value, surroundings: Surroundings, rewrite: Rewrite): Value {
@@ -82,7 +87,8 @@ class Walk {
     if (key === 'text' && parent.kind !== 'input') return this.#json(text, around, 'output');
     if (key === 'value' && typeof parent.id === 'string') return this.#assumed(parent.id, text);
     if (key === 'Constraints') return this.#constraint(text, around);
-    return this.#rewrite(text, { kind: kindOf(key, parent) ?? around.otherwise, holder });
+    const misplaced = key === 'Image' ? rewriteMisplaced(text, parent, this.#rewrite) : null;
+    return misplaced ?? this.#rewrite(text, { kind: kindOf(key, parent) ?? around.otherwise, holder });
   }
 
   #file(path: string, text: string): string {
@@ -133,7 +139,9 @@ class Walk {
   #constraint(text: string, { otherwise }: Surroundings): string {
     const [, start, name, value] = /^(\s*\w+\.labels\.(.+?)\s*[=!]=\s*)(.*)$/s.exec(text) ?? [];
     if (start === undefined) return this.#rewrite(text, { kind: otherwise });
-    return this.#rewrite(start, { kind: otherwise }) + this.#rewrite(value!, { kind: 'text', name: name! });
+    return (
+      this.#rewrite(start, { kind: otherwise }) + this.#rewrite(value!, { kind: kindOfNodeLabel(value!), name: name! })
+    );
   }
 
   #arguments(value: unknown, key: string, parent: Fields, around: Surroundings): unknown {
@@ -158,7 +166,7 @@ class Walk {
         name,
         key === 'Env' || key === 'buildargs' ? { kind: 'variable', name } : { kind: 'setting', name },
       );
-      return this.#rewrite(text, isOfNode ? { ...place, kind: 'text' } : place);
+      return this.#rewrite(text, isOfNode ? { ...place, kind: kindOfNodeLabel(text) } : place);
     };
     if (typeof value === 'string') return this.#json(value, around, 'value', key);
     if (Array.isArray(value))

@@ -58,7 +58,25 @@ test.each([
   ['a.cfg', 'http-request set-header X-Auth-Token «s3same»'],
   ['a.conf', 'user app on >«s3same» >«other1» ~* +@all\nsentinel auth-pass main «third3»'],
   ['a.env', 'DBPW=«sunshine»\nMYSQL_ROOT=«geheim7»\nKENNWORT=«Sesam»\nPOSTGRES_HOST_AUTH_METHOD=trust'],
+  ['a.xml', '<password>«otter»</password><property name="password" value="«heron»"/><a name="color" value="blue"/>'],
+  ['a.xml', '<add value="«otter»" key="db.password"/><entry key="token">«heron»</entry><a>pw=«stork»</a>'],
+  ['a.xml', '<name>db.password</name>\n<value>«otter»</value><x:secret a="b"><![CDATA[«heron»]]></x:secret>'],
+  ['a.json', '[{"name": "DB_PASSWORD", "value": "«otter»"}, {"name": "COLOR", "value": "blue"}]'],
+  ['a.yml', 'env:\n  - name: DB_PASSWORD\n    value: «otter»\n'],
+  ['a.php', '<?php mysqli_connect("db","root","«otter»"); new PDO($dsn, \'me\', \'«heron»\');'],
+  ['a.py', 'get(url, auth=("admin", "«otter»")); get(auth=HTTPBasicAuth("me", "«heron»")); get(auth=(user, word))'],
+  ['a.py', 'tokens = ["«otter»", "«heron»"]; password = b"«stork»"; f(password=«crane»).close()'],
+  ['a.py', 'word = input("Password: ") + str("a"); ftp.login("me", "«otter»"); print("no password " + a + "b")'],
+  ['a.go', 'password := "«otter»"; if token == "«heron»" {}'],
+  ['a.env', 'SMTP_CREDS=«bob:lobster»\nPW2=«begonia»\nPW_OLD=«otter»\nADMIN_LOGIN=admin:«hedgehog»\nA_LOGIN=robert'],
+  ['run.sh', 'docker run -e A_LOGIN=me:«otter» -e PASS_2=«heron» --user me:staff mysql mysqladmin password «buffalo»'],
+  ['run.sh', 'docker run -e DB_PASSWORD «otter» mysql; docker run -e DB_PASSWORD mysql mysqld'],
+  ['s.yml', 'command: [tool, config, password, «buffalo»]'],
+  ['s.yml', 'ports: []\n---\nservices:\n  b:\n    environment: [A=«Zq64abc1», DB_PASSWORD=«otter»]\n'],
   // No name or flag announces these.
+  ['a.php', 'f("«Leopard_77»", "«otter_7»", "«Lion77»", "«summer-2024»", "«2024_Fox»", "«red!fox»", "«Otter.12»");'],
+  ['a.js', 'db.connect("db", "me", "«correct-horse»"); /*«Zq64abc1»*/ <!--«Zq64abc2»--> #«Zq64abc3»'],
+  ['a.html', '<meta charset="UTF-8"><p class="col-md-6 btn-primary">eu-west-1 x86_64 nginx-1.27 count+1</p>'],
   ['s.yml', 'environment: [A=«correct-horse», B=«hunter2», "C=x «aBcDeFgH» y", D=«sunshinesunshine»]'],
   ['s.yml', 'deploy: { labels: { note: «Zq64abc1» } }\n    logging: { options: { splunk-index: «Zq64abc2» } }'],
   ['s.yml', 'build: { args: [NPM=«Zq64abc1»] } # «Zq64abc2»'],
@@ -141,6 +159,15 @@ test('equal values get equal placeholders, however they are spelled', () => {
 test('a password that is also a name is replaced only as a password', () => {
   const service = (password: string) => ({ Name: 'shop', Env: [`DB_PASSWORD=${password}`, 'DB_HOST=shop'] });
   expect(masked(service('shop'))).toEqual(service('placeholder1'));
+});
+
+test('a password that Docker took for the image is replaced, also without the typed line', () => {
+  const work = (word: string, digest = '') => [
+    { method: 'GET', path: `/distribution/${word}:latest/json` },
+    { Image: `${word}:latest${digest}`, Args: ['mysql'], Env: ['DB_PASSWORD='] },
+    { Image: 'shop', Args: ['serve'], Env: ['DB_PASSWORD='] },
+  ];
+  expect(masked(work('panther77', '@sha256:12ab'))).toEqual(work('placeholder1'));
 });
 
 test('a short variable is private if the stack file makes it a password', () => {

@@ -30,6 +30,8 @@ export interface Place {
   isTemplate?: boolean;
   /** The text is in an env file or the environment. */
   isUnpublished?: boolean;
+  /** The text is a password that Docker took for a name, so it is replaced in names too. */
+  isMisplaced?: boolean;
 }
 
 export type Rewrite = (text: string, place: Place) => string;

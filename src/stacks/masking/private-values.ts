@@ -73,6 +73,7 @@ export class PrivateValues {
   readonly #names = new Set<string>();
   /** A label's key may define a name, as `traefik.http.middlewares.to-https.…` does. */
   readonly #nameParts = new Set<string>();
+  readonly #misplaced = new Set<string>();
   readonly #spans = new Map<string, (Span & { isCredential: boolean })[]>();
   /** The value of each spelling, for the values that are also replaced outside the place where they were found. */
   readonly #repeated = new Map<string, string>();
@@ -150,6 +151,8 @@ export class PrivateValues {
     for (const name of this.#options.names ?? []) add(name);
     const named = parts.filter(([, { kind }]) => kind === 'name');
     for (const [text, { isTemplate }] of named) add(isTemplate ? this.files.fill(text) : text);
+    for (const [text, { isMisplaced }] of parts) if (isMisplaced) this.#misplaced.add(text);
+    for (const text of this.#misplaced) for (const names of [this.#names, this.#nameParts]) names.delete(text);
     if (!this.#options.hidesFilledNames) return;
     const written = new Set(named.flatMap(([text, { isTemplate }]) => (isTemplate ? wordsOf(text) : [])));
     const templates = named.flatMap(([text, { isTemplate }]) =>
@@ -223,7 +226,8 @@ export class PrivateValues {
     const find = cached(this.#finders, way, () => {
       if (way !== 'name') return (way === 'printed' ? printedOccurrences : wholeOccurrences)(this.#repeated);
       // A name changes only for a password that was put into it.
-      const isPassword = (value: string): boolean => this.found.get(value)!.isCredential && !isIdentifier(value);
+      const isPassword = (value: string): boolean =>
+        this.#misplaced.has(value) || (this.found.get(value)!.isCredential && !isIdentifier(value));
       return wholeOccurrences(new Map([...this.#repeated].filter(([, value]) => isPassword(value))));
     });
     return find(withoutPublicPem(text));

@@ -44,6 +44,8 @@ const PLACES = [
   "cat > s$N.yml <<'END'\nservices:\n  a:\n    image: nginx # ¤\n    environment: [A=¤, PASSWORD=§]\nEND\ndocker stack deploy -c s$N.yml s$N",
   "curl -m 1 -u me:§ -H 'X-Api-Key: §' -d a=¤ 'node1:81/x?b=¤'",
   'docker service create --replicas ¤ nginx',
+  `echo '<password>§</password><property name="password" value="§"/>' > a$N.xml; docker config create x$N a$N.xml`,
+  'docker run --rm -e SMTP_CREDS=bob:§ -e PW2=§ -e ADMIN_LOGIN=admin:§ mysql mysqladmin -u root password §',
   'export A=¤ DB_PASSWORD=§',
 ];
 
@@ -138,6 +140,22 @@ test('the typed commands of a What if question leave neither by its link nor by 
   expect(leaks([file, value], values)).toEqual([]);
   expect(JSON.parse(file).whatIf.commands).toMatch(/^docker service update --env-add A=\S+ .* web$/);
   expect(value).toMatchObject({ echoes: { 0: echoes[0] } });
+});
+
+test.each([
+  ['docker service create -d --name y -e MYSQL_ROOT_PASSWORD= § mysql', 'panther77'],
+  ['docker service create -d --name y -e MYSQL_ROOT_PASSWORD § mysql', 'Ocelot2024'],
+  ['docker service create -d --name y -e MYSQL_ROOT_PASSWORD § mysql', 'panther'],
+  ['docker run -d -e MYSQL_ROOT_PASSWORD= § --name y mysql', 'panther'],
+  ['docker run -d -e MYSQL_ROOT_PASSWORD § mysql', 'Ocelot'],
+  ['docker node update --label-add ilo=admin:§ node1', 'Raccoon_4'],
+  ['docker node update --label-add ilo=§ node1', 'BlueRaccoon'],
+])('%s does not share %s', async (command, value) => {
+  const { port, swarm } = await open();
+  await swarm.run('node1', command.replace('§', value));
+  await port.call({ call: 'advance', seconds: 5 });
+  const { file, contents, needed } = await port.call<'share'>(share);
+  expect([leaks([file, contents], [value]), needed]).toEqual([[], undefined]);
 });
 
 test('ordinary work is shared as it is', async () => {
