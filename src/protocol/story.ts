@@ -464,6 +464,8 @@ export interface StoryPart extends Pick<StoryView, 'trigger' | 'startedAt' | 'st
   progress?: Pick<StoryView, 'step' | 'cause'> & { phase: StoryPhase };
   /** Its step is the one that began last, so the caption and the time bar show it. */
   isCurrent?: true;
+  /** It is the current part, and its step has lasted long enough to have been read. */
+  isLingering?: true;
   /** Only a recap has the outcomes of its parts. A part that is open or stuck has none. */
   outcome?: StoryOutcome;
 }

@@ -6,7 +6,7 @@
 import type { Finding } from '../../protocol/finding.ts';
 import type { Surprise } from '../../protocol/surprise.ts';
 import { findingTextOf, subjectOf } from '../findings/finding-words.ts';
-import { reasonForReply } from '../findings/symptoms.ts';
+import { reasonForJointStory, reasonForReply } from '../findings/symptoms.ts';
 import { visitorImpactText } from '../stories/noticed-words.ts';
 import { surpriseKindOf } from '../surprises/kinds.ts';
 import { surpriseResultText, surpriseText } from '../surprises/surprise-words.ts';
@@ -23,11 +23,20 @@ export function withSecondLine(
   findings: readonly Finding[],
 ): CaptionText {
   const reason = topic.is === 'request' && reasonForReply(topic.request, findings);
-  if (reason) return { ...text, rest: findingTextOf(reason, findings).cause, why: subjectOf(reason) };
+  if (reason) return withReason(text, reason, findings);
+  const holdUp = topic.is === 'story' && reasonForJointStory(topic.story, findings);
+  if (holdUp) {
+    const explained = withReason(text, holdUp, findings);
+    return surprise ? withRemark(explained, surpriseText(surprise)) : explained;
+  }
   if (surprise)
     return withSurprise(text, surprise, topic.is === 'finding' ? shownFindingOf(topic.finding, findings) : undefined);
   if (note) return { ...text, rest: findingTextOf(note, findings).symptom, why: subjectOf(note) };
   return story?.phase.is === 'recap' ? withRemark(text, visitorImpactText(story.phase.noticed)) : text;
+}
+
+function withReason(text: CaptionText, reason: Finding, findings: readonly Finding[]): CaptionText {
+  return { ...text, rest: findingTextOf(reason, findings).cause, why: subjectOf(reason) };
 }
 
 /**

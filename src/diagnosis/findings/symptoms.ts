@@ -14,6 +14,12 @@ export function reasonForReply({ status, run }: TypedRequest, findings: readonly
   return findings.find(({ subject, figures }) => 'failsRequests' in figures && services.includes(subject.name));
 }
 
-/** Returns true if the note gives the reason for a story that is in progress. Overlapping stories keep the caption. */
-export const explainsStory = ({ figures }: Finding, { phase, parts, findings }: StoryView): boolean =>
-  phase.is !== 'recap' && !parts && 'explains' in figures && figures.explains.some((id) => findings.includes(id));
+const explainsPartOf = ({ figures }: Finding, { phase, findings }: StoryView): boolean =>
+  phase.is !== 'recap' && 'explains' in figures && figures.explains.some((id) => findings.includes(id));
+
+/** Returns true if the note gives the reason for a story that is in progress. Overlapping stories keep the headline. */
+export const explainsStory = (note: Finding, story: StoryView): boolean => !story.parts && explainsPartOf(note, story);
+
+/** Returns the note that says why overlapping stories do not get on. A new step is told first. */
+export const reasonForJointStory = (story: StoryView, findings: readonly Finding[]): Finding | undefined =>
+  story.parts?.some(({ isLingering }) => isLingering) ? findings.find((one) => explainsPartOf(one, story)) : undefined;

@@ -87,6 +87,22 @@ testSentences([
     says: /^.*Down only after 15 min of silence \(--dispatcher-heartbeat 5m\)/,
   },
   {
+    name: 'a node is lost during an update, and its tasks wait for the restart delay',
+    moves: [docker('service update -d --restart-delay 10m web'), 'wait 20', '!power-off node4', 'wait 60'],
+    says: /^.*node4.*--restart-delay 10m/,
+  },
+  {
+    name: 'a dead node is given a long time, and another is drained',
+    moves: [
+      docker('swarm update --dispatcher-heartbeat 10m'),
+      'wait 20',
+      '!power-off node4',
+      docker('node update --availability drain node5'),
+      'wait 60',
+    ],
+    says: /^node4 .*node5.* 30 min of silence \(--dispatcher-heartbeat 10m\)/,
+  },
+  {
     name: 'a job runs one task at a time',
     moves: [create(`--mode replicated-job --replicas 4 --max-concurrent 1 ${SLEEPER}`), 'wait 60'],
     says: /^.*--max-concurrent 1/,

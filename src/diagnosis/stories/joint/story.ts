@@ -7,6 +7,7 @@ import { type StoryPart, subjectsOf } from '../../../protocol/story.ts';
 import { type DetectedStory, hasEnded, type InProgress, isInProgress, type StoryBase } from '../detected-story.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
+const LINGERS_AFTER: Micros = 10_000_000;
 
 function endOf(story: DetectedStory): Micros {
   if (isInProgress(story)) return NEVER;
@@ -68,6 +69,7 @@ export function partsOf(group: readonly DetectedStory[], now: Micros): StoryPart
       state,
       ...(isInProgress(story) && { progress: progressOf(story) }),
       ...(story === current && { isCurrent: true }),
+      ...(story === current && now - stepBeganAt(current, now) >= LINGERS_AFTER && { isLingering: true }),
       ...(outcome && { outcome }),
     };
   });
