@@ -1,7 +1,7 @@
 /** Evaluates the checks that need only one snapshot. A verdict's `saw` describes the actual state to the learner. */
 
 import { plural, t } from '@lingui/core/macro';
-import { assess, countsOf } from '../../diagnosis/assessment/assess.ts';
+import { assess, assessTasks, countsOf } from '../../diagnosis/assessment/assess.ts';
 import { shortList } from '../../diagnosis/words/wording.ts';
 import { withoutDigest } from '../../docker/image-reference.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
@@ -79,8 +79,11 @@ const matchesIfGiven = (wanted: string | undefined, is: string): boolean => want
 const shouldRun = ({ desiredState }: TaskView): boolean => desiredState === 'running' || desiredState === 'ready';
 const capitalized = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
-const runningTasks = (service: string, { tasks }: Snapshot): TaskView[] =>
-  tasks.filter((task) => task.serviceName === service && task.state === 'running' && shouldRun(task));
+/** Returns the tasks that really run, and that the managers know of and want. */
+const runningTasks = (service: string, snapshot: Snapshot): TaskView[] =>
+  [...assessTasks(snapshot).values()].flatMap(({ task, isConfirmed, actual, runsOn }) =>
+    task?.serviceName === service && (actual === 'unknown' ? runsOn !== null : isConfirmed) ? task : [],
+  );
 
 /** Matches an image: `nginx` stands for all its tags, and `nginx:1.26` also for `1.26.2` and `1.26-alpine`. */
 function matchesImage(wanted: string, image: string): boolean {
@@ -188,13 +191,13 @@ function tasksText(check: CheckWith<'tasks'>, snapshot: Snapshot): string {
   const name = check.tasks;
   if (check.err !== undefined || (check.desired ?? 'running') !== 'running') return '';
   const images = new Set(runningTasks(name, snapshot).map(({ image }) => withoutDigest(image)));
-  const list = shortList([...images]);
+  const list = shortList([...images].sort());
   return check.image !== undefined && images.size > 0
     ? t`The tasks of ${name} run ${list}.`
     : placementText(name, snapshot);
 }
 
-/** Says where the tasks of a service run, as the managers see it. */
+/** Says where the tasks of a service run. */
 function placementText(name: string, snapshot: Snapshot): string {
   if (!snapshot.services.some((service) => service.name === name)) return missingServiceText(name, snapshot);
   const machines = runningTasks(name, snapshot).flatMap(({ machine }) => machine ?? []);
@@ -202,7 +205,7 @@ function placementText(name: string, snapshot: Snapshot): string {
   const list = shortList(
     [...new Set(machines)].sort().map((machine) => `${machine} (${machines.filter((one) => one === machine).length})`),
   );
-  return t`The managers list running tasks of ${name} on ${list}.`;
+  return t`The tasks of ${name} run on ${list}.`;
 }
 
 function nodeResults(check: CheckWith<'node'>, { nodes }: Snapshot): FieldResult[] {

@@ -18,11 +18,22 @@ const task = (id: string, machine: string, state: TaskView['state'] = 'running',
     ...change,
   }) as TaskView;
 
+/** node1 and node2, each with a running container of the given task. */
+const hostsRunning = (...tasks: string[]) =>
+  ledBy('node1', ['node1', 'node2']).machines.map((machine, index) => ({
+    ...machine,
+    containers:
+      index < tasks.length
+        ? [{ name: `web.${index + 1}`, image: 'nginx:1.26', taskId: tasks[index], state: 'running' }]
+        : [],
+  }));
+
 function picture(seconds: number, change: Partial<Snapshot> = {}): Snapshot {
   return {
     now: seconds * 1e6,
     eventCount: 100,
     ...ledBy('node1', ['node1']),
+    machines: hostsRunning('a', 'b'),
     links: [],
     nodes: [
       {
@@ -65,6 +76,12 @@ const event = (kind: string, data: TraceEvent['data'], change: Partial<TraceEven
 });
 
 const watchOf = (check: Check) => new StepWatch({ title: '', text: [''], goals: [{ say: '', check }] }, picture(0));
+
+it('a spread does not count a task whose container has ended', () => {
+  const step = { title: '', text: [''], goals: [{ say: '', check: { spread: 'web', machines: 2 } }] };
+  const snapshot = picture(0, { machines: hostsRunning('a') as unknown as Snapshot['machines'] });
+  expect(new StepWatch(step, snapshot).state.seen).toEqual(['The tasks of web run on node1 (1).']);
+});
 
 describe('a mistyped image', () => {
   const stateWith = (image: string, command: string, kind?: 'challenge') => {
@@ -352,7 +369,7 @@ describe('checks that a wrong solution must not meet', () => {
       'The image of web is nginx:1.26, not httpd.',
     ]);
     expect(watchOf({ all: [{ leader: 'node1' }, { spread: 'web', machines: 3 }] }).state.seen).toEqual([
-      'The managers list running tasks of web on node1 (1) and node2 (1).',
+      'The tasks of web run on node1 (1) and node2 (1).',
     ]);
   });
 
