@@ -8,7 +8,7 @@ import { convertService } from '../../cli/compose/convert-service.ts';
 import { loadStackFiles } from '../../cli/compose/load.ts';
 import type { LoadContext, SourceFile } from '../../cli/compose/load-context.ts';
 import { forbiddenProperties } from '../../cli/compose/property-notes.ts';
-import { readYaml } from '../../cli/compose/read-yaml.ts';
+import { readYaml, secondDocumentAt } from '../../cli/compose/read-yaml.ts';
 import type { StackFile } from '../../cli/compose/stack-file.ts';
 import type { Lookup } from '../../cli/compose/substitute.ts';
 import { isMapping } from '../../cli/compose/value.ts';
@@ -54,8 +54,14 @@ export function loadStack(project: Project, shell: Lookup, request: ImportReques
 }
 
 function parseStackFile(project: Project, name: string): SourceFile {
-  const yaml = readYaml(project.files.get(name)!);
+  const text = project.files.get(name)!;
+  const yaml = readYaml(text);
   if (!yaml.ok) throw refusal(project, name, yaml.message);
+  const second = secondDocumentAt(text);
+  if (second !== null) {
+    const message = t`A second YAML document begins here, and docker stack deploy would ignore it. Merge the two, or save each as a file of its own.`;
+    throw refusal(project, name, message, () => text.slice(0, second).split('\n').length);
+  }
   if (!isMapping(yaml.value)) throw refusal(project, name, 'top-level object must be a mapping');
   for (const [key, note] of forbiddenProperties([yaml.value])) {
     const message = `Compose file contains unsupported options: ${key}: ${note}`;

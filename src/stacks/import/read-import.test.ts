@@ -89,6 +89,32 @@ it.each([
   await expect(imported({ files: { 'a.yml': text } })).rejects.toThrow(cause);
 });
 
+const WEB = 'services:\n  web:\n    image: nginx\n    environment: [A=“b”]\n';
+
+it.each([
+  [`${WEB}---\nservices:\n  db: { image: redis }\n`, 5, 'second YAML document'],
+  [`${WEB}    ports:\n      - 81:80\n      - 8080: 80\n`, 7, 'space after a colon'],
+  [`${WEB}    volumes:\n      - ./a: /a\n`, 6, 'space after a colon'],
+  [`${WEB}    labels:\n      - a: b\n`, 6, 'NAME=value'],
+  [`${WEB}    deploy:\n      replicas: {{ n }}\n`, 6, 'template'],
+  [`${WEB}{% if a %}\n    init: true\n{% endif %}\n`, 5, 'template'],
+  [`${WEB}    hostname: {{.Node.Hostname}}\n`, 5, 'in quotes'],
+  [`${WEB}    ports:\n      - “8080:80”\n`, 6, 'curly quotes'],
+  ['services:\n  web:\n    image: ‘nginx’\n', 3, 'curly quotes'],
+  [`${WEB}    deploy:\n      replicas:3\n`, 6, 'no space after'],
+  [`${WEB}    deploy:\n      replicas:3\n      mode: replicated\n`, 6, 'no space after'],
+  [`${WEB}<<<<<<< HEAD\n    init: true\n=======\n    init: false\n>>>>>>> other\n`, 5, 'Git conflict'],
+  ['{\\rtf1\\ansi\n\\f0\\fs24 \\cf0 services:\\\n  web:\\\n    image: nginx}', 1, 'RTF'],
+  ['{\\rtf1\\ansi\nversion: "3"\\par\nservices:\\par\n  web:\\par\n}', 1, 'RTF'],
+])('names the line and the cause in %j', async (text, line, cause) => {
+  await expect(imported({ files: { 'a.yml': text } })).rejects.toThrow(new RegExp(`^a.yml:${line}: .*${cause}`, 's'));
+});
+
+it('takes a file whose other documents are empty', async () => {
+  const { world } = await imported({ files: { 'a.yml': `---\n${WEB}---\n# The end\n` } });
+  expect(world.snapshot().services).toHaveLength(1);
+});
+
 it('counts the lines above pasted tabs, and does not blame those of a script', async () => {
   await expect(imported({ text: '$ cat a.yml\nservices:\n\tweb:\n\t\timage: nginx\n' })).rejects.toThrow(
     'Line 3 is indented',

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { SourcePositions } from '../../cli/compose/source-positions.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { notesOnUnread, type Project } from './project.ts';
+import { findSlip } from './slips.ts';
 import { syntaxHints } from './syntax-hints.ts';
 
 /** `find` returns the line in the file. Without it, the line is found from the message. */
@@ -19,9 +20,10 @@ export function refusal(
   const positions = new SourcePositions(text);
   const isSyntax = message.startsWith('yaml:');
   const named = /\bline (\d+)/.exec(message)?.[1];
-  const line = before + (isSyntax ? positions.inText(Number(named ?? 1)) : find(positions));
+  const slip = findSlip(text.split(/\r?\n/));
+  const line = before + (slip?.line ?? (isSyntax ? positions.inText(Number(named ?? 1)) : find(positions)));
   const words = isSyntax ? message.replace(/\bline (\d+)/g, (_, at) => `line ${Number(at) + before}`) : message;
-  const hints = [...syntaxHints(text, before), hintFor(message), ...notesOnUnread(project)];
+  const hints = [...syntaxHints(text, before), slip?.say(line) ?? hintFor(message), ...notesOnUnread(project)];
   const reason = [words, ...hints].filter((part) => part !== '').join('\n');
   if (!isPasted) return new CallError(`${file}:${line}: ${reason}`);
   if (isSyntax) return new CallError(t`Docker cannot deploy this Compose file: ${reason}`);
