@@ -77,5 +77,7 @@ function writeDeclarations(folder) {
     const valibot = `./${relative(dirname(file), join(folder, 'valibot.mjs')).replaceAll(sep, '/')}`;
     writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/['"]valibot['"]/g, `'${valibot}'`));
   }
-  copyFileSync(join(root, 'node_modules/valibot/dist/index.d.mts'), join(folder, 'valibot.d.mts'));
+  // They name `Blob` and `File`, which a project need not have declared.
+  const declarations = readFileSync(join(root, 'node_modules/valibot/dist/index.d.mts'), 'utf8');
+  writeFileSync(join(folder, 'valibot.d.mts'), `// @ts-nocheck\n${declarations}`);
 }
