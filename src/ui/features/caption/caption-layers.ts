@@ -95,7 +95,7 @@ export function layersOfCaption(caption: Told, snapshot: Snapshot): [Layer[], La
 
 function layersOfStory(story: StoryView, snapshot: Snapshot): Layer[] {
   const { phase, steps, step } = currentOf(story);
-  if (phase.is === 'still-serving') return snapshot.network?.loads.length ? ['clients'] : [];
+  if (phase.is === 'still-serving') return snapshot.network?.loads.some(({ running }) => running) ? ['clients'] : [];
   if (phase.is !== 'recap') {
     const hasGroup = snapshot.machines.filter(({ role }) => role !== null).length > 1;
     return hasGroup && !STEPS_ON_NODES.includes(steps[step]!) ? ['managers'] : [];
