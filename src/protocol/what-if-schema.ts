@@ -1,6 +1,6 @@
 /** Checks a question that comes from a link, a file or another program. The page does not load this file. */
 import * as v from 'valibot';
-import { MAX_CHANGES, MAX_LINES, MAX_MANAGERS, MAX_RUNS } from './what-if.ts';
+import { MAX_CHANGES, MAX_LINES, MAX_MANAGERS, MAX_RUNS, TIMINGS } from './what-if.ts';
 
 const whole = (least: number, most = Number.MAX_SAFE_INTEGER) =>
   v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));
@@ -20,7 +20,10 @@ const subjectSchema = v.variant('is', [
 
 export const questionSchema = v.object({
   subject: v.optional(subjectSchema),
-  changes: v.pipe(v.array(v.object({ name: v.string(), lines: linesSchema })), v.maxLength(MAX_CHANGES)),
+  changes: v.pipe(
+    v.array(v.object({ name: v.string(), lines: linesSchema, timing: v.optional(v.picklist(TIMINGS)) })),
+    v.maxLength(MAX_CHANGES),
+  ),
   instead: v.optional(linesSchema),
   runs: v.optional(whole(1, MAX_RUNS)),
 });

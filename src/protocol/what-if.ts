@@ -21,9 +21,15 @@ export type Subject =
   /** A new swarm, of whose managers the leader and `killed - 1` others lose power. */
   | { is: 'managers'; managers: number; killed: number };
 
+/** When a change's lines run, in relation to the action. */
+export const TIMINGS = ['before', 'instead', 'after'] as const;
+export type Timing = (typeof TIMINGS)[number];
+
 export interface Change {
   name: string;
   lines: readonly string[];
+  /** By default, before. */
+  timing?: Timing | undefined;
 }
 
 export interface Question {
@@ -39,7 +45,7 @@ export interface Question {
 /** A question as the page's menus state it, and as a link holds it. What is absent is chosen to fit. */
 export interface Inquiry {
   subject?: Subject | undefined;
-  /** The id of one of the offered settings, and of one of its values. */
+  /** The id of one of the offered settings, and of one of its values. The value of `commands` is a `Timing`. */
   setting?: string | undefined;
   value?: string | undefined;
   /** The text of the setting `commands`. */
@@ -78,6 +84,8 @@ export interface Run {
   hitsLeader: boolean;
   /** The nodes whose failure the managers had to notice. */
   failedNodes: readonly string[];
+  /** The hosts at which the clients' requests were lost. An empty name stands for any other failure. */
+  requestsLostAt: readonly string[];
   /** The services that lacked tasks, or were updated, at some time. */
   disturbed: readonly string[];
   /** The settings that the engine has waited for, or decided by. */
@@ -94,6 +102,7 @@ export interface Run {
 
 export interface Variant {
   name: string;
+  timing: Timing;
   runs: Run[];
   /** The services that lacked tasks before the action, and had them without the change. */
   broken: readonly string[];

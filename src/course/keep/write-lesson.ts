@@ -134,7 +134,10 @@ function predict({ question, wrong }: Prediction, [lead, rest]: ChapterResult['r
     .filter((say) => say !== '' && say !== right.say)
     .map((say) => ({ say }));
   const { setting, value, commands } = asked ?? {};
-  const experiment = asked && { action: 'latest', ...(commands ? { commands } : { setting, value }) };
+  const experiment = asked && {
+    action: 'latest',
+    ...(commands ? { commands, ...(value && { value }) } : { setting, value }),
+  };
   // Only tests and the course shuffle their answers.
   const place = lead.length % (answers.length + 1);
   return fenced('predict', yaml({ question, experiment, answers: answers.toSpliced(place, 0, right) }));

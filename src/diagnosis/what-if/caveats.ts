@@ -3,12 +3,16 @@ import { plural, t } from '@lingui/core/macro';
 import { median } from '../../lib/statistics.ts';
 import type { Answer, Variant } from '../../protocol/what-if.ts';
 
-export function caveatsOf({ variants, runs, wanted, wasBusy, ignored }: Answer): string[] {
+/** Leaves out what the answer's headline has already said about the services in `told`. */
+export function caveatsOf(
+  { variants, runs, wanted, wasBusy, ignored }: Answer,
+  told: readonly string[] = [],
+): string[] {
   const [unchanged, ...changed] = variants as [Variant, ...Variant[]];
   const services = ignored.join(', ');
   const ofVariant = (variant: Variant): string[] => {
     const own = [
-      ...(variant === unchanged ? [] : sideEffects(unchanged, variant)),
+      ...(variant === unchanged || variant.timing !== 'before' ? [] : sideEffects(unchanged, variant, told)),
       ...refusal(variant, variant !== unchanged),
     ];
     return changed.length > 1 ? own.map((text) => `${variant.name}: ${text}`) : own;
@@ -22,17 +26,18 @@ export function caveatsOf({ variants, runs, wanted, wasBusy, ignored }: Answer):
 }
 
 /** A change can look good only because it has moved the tasks, or the leader, out of the fault's way. */
-function sideEffects(unchanged: Variant, { runs, broken }: Variant): string[] {
+function sideEffects(unchanged: Variant, { runs, broken }: Variant, told: readonly string[]): string[] {
   const [usual] = unchanged.runs;
   const total = runs.length;
   if (!usual || total === 0) return [];
   const notes = broken.map((service) => t`With the change, ${service} lacks tasks even before the action.`);
   for (const service of new Set(usual.hit)) {
     const missed = runs.filter(({ hit }) => !hit.includes(service)).length;
-    if (missed > 0) notes.push(t`The change moved ${service} away from the fault in ${missed} of ${total} runs.`);
+    if (missed > 0 && !(missed === total && told.includes(service)))
+      notes.push(t`The change moved ${service} away from the fault in ${missed} of ${total} runs.`);
   }
   const [before, after] = [usual.hit.length, median(runs.map(({ hit }) => hit.length))];
-  if (notes.length === 0 && before !== after)
+  if (notes.length + told.length === 0 && before !== after)
     notes.push(
       plural(after, {
         one: `With the change, the fault hits # task instead of ${before}.`,

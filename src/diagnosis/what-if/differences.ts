@@ -23,24 +23,36 @@ export const isTime = (measure: Measure): boolean => ['noticed', 'leaderless', '
 export const measuresOf = (variants: readonly Pick<Variant, 'runs'>[]): Measure[] =>
   MEASURES.filter((measure) => variants.some(({ runs }) => runs.some(({ figures }) => measure in figures)));
 
-/** A run without a measure has noticed nothing, and lost nothing. */
-export function figureOf({ figures }: Pick<Run, 'figures'>, measure: Measure): number | null {
+/** A run without a measure has lost nothing. One that had no failure to notice has no figure for that. */
+export function figureOf({ figures }: Pick<Run, 'figures'>, measure: Measure): number | null | undefined {
   const figure = figures[measure];
-  if (figure !== undefined) return figure;
-  return measure === 'noticed' ? null : 0;
+  return figure === undefined && measure !== 'noticed' ? 0 : figure;
 }
 
+/** The indexes of the runs that have a figure, in the order of `sampleOf`. */
+export const sampledRuns = (runs: readonly Pick<Run, 'figures'>[], measure: Measure): number[] =>
+  runs.flatMap((run, index) => (figureOf(run, measure) === undefined ? [] : index));
+
 export const figuresOf = (run: Run, measures: readonly Measure[]): Figures =>
-  Object.fromEntries(measures.map((measure) => [measure, figureOf(run, measure)]));
+  Object.fromEntries(
+    measures.map((measure) => [measure, figureOf(run, measure)]).filter(([, figure]) => figure !== undefined),
+  );
 
 /** Never is later than any time, so such runs keep their weight in a median or a rank. */
 export const sampleOf = (runs: readonly Pick<Run, 'figures'>[], measure: Measure): number[] =>
-  runs.map((run) => figureOf(run, measure) ?? Number.POSITIVE_INFINITY);
+  sampledRuns(runs, measure).map((index) => figureOf(runs[index]!, measure) ?? Number.POSITIVE_INFINITY);
+
+/** True if the change makes this happen in more runs than luck explains. */
+export function isMoreFrequent(unchanged: Variant, changed: Variant, happens: (run: Run) => boolean): boolean {
+  const counted = ({ runs }: Variant): number[] => runs.map((run) => Number(happens(run)));
+  return rankScore(counted(unchanged), counted(changed)) >= CLEAR_SCORE;
+}
 
 /** Lists the measures in which two variants differ by more than their noise. */
 export function differencesOf(unchanged: Pick<Variant, 'runs'>, changed: Pick<Variant, 'runs'>): Difference[] {
   return measuresOf([unchanged, changed]).flatMap((measure) => {
     const [first, second] = [sampleOf(unchanged.runs, measure), sampleOf(changed.runs, measure)];
+    if (first.length === 0 || second.length === 0) return [];
     const score = rankScore(first, second);
     const [before, after] = [median(first), median(second)];
     const isClear = Math.abs(score) >= CLEAR_SCORE && isNoticeable(measure, first, second);

@@ -222,7 +222,7 @@ const experiment = v.pipe(
     () => t`An experiment needs an “action”.`,
   ),
   v.transform(({ setup, action, only, setting = NOTHING, value, commands }): Inquiry => {
-    const change = commands ? { setting: COMMANDS, commands } : { setting, value };
+    const change = commands ? { setting: COMMANDS, commands, ...(value && { value }) } : { setting, value };
     return action !== 'latest' && action.length > 0
       ? { subject: { is: 'scenario', setup, action, only }, ...change }
       : change;

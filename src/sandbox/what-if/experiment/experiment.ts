@@ -15,6 +15,7 @@ import {
   type Question,
   type Run,
   type RunRef,
+  type Timing,
   type WatchedSpan,
 } from '../../../protocol/what-if.ts';
 import { SECOND, type Trial, type TrialPlatform } from '../../copy/trial.ts';
@@ -24,7 +25,7 @@ import { Action } from './action.ts';
 import { circumstancesOf, heartbeatOf } from './circumstances.ts';
 import { conditionOf } from './condition.ts';
 import { runLines, type Shells } from './lines.ts';
-import { Observer } from './observer.ts';
+import { LONGEST_RUN, Observer } from './observer.ts';
 
 export interface Setting {
   /** A copy of the cluster just before the action. */
@@ -60,6 +61,8 @@ interface Changed {
 
 interface PreparedVariant {
   name: string;
+  timing: Timing;
+  action: Action;
   /** The services that the change has broken. */
   broken: string[];
   restedFor(run: number): Promise<Rested>;
@@ -82,6 +85,7 @@ const GROUP = 10;
 const LONGEST_PHASE: Micros = 60 * SECOND;
 /** The action comes up to this much later, so that it meets the clients anywhere in their round. */
 const LONGEST_LEAD: Micros = 3 * SECOND;
+const REHEARSAL_STEP: Micros = SECOND / 10;
 /** A watched run begins this long before the action. */
 const LEAD_IN: Micros = SECOND;
 
@@ -113,7 +117,7 @@ export class Experiment {
   }
 
   async circumstances(): Promise<Circumstances> {
-    const run = await this.#repeat(await leadIn(this.#rested, { variant: 0, run: 0 }));
+    const run = await this.#repeat(await leadIn(this.#rested, { variant: 0, run: 0 }), this.#action);
     return { ...circumstancesOf(this.#rested.copy()), targets: this.#action.hosts, run };
   }
 
@@ -122,7 +126,7 @@ export class Experiment {
     const variants = await this.#variants(changes);
     const wanted = runs ?? DEFAULT_RUNS;
     const answer: Answer = {
-      variants: variants.map(({ name, broken }) => ({ name, broken, runs: [] })),
+      variants: variants.map(({ name, timing, broken }) => ({ name, timing, broken, runs: [] })),
       runs: wanted,
       wanted,
       wasBusy: this.#wasBusy,
@@ -130,11 +134,11 @@ export class Experiment {
     };
     let cost = 0;
     for (let run = 0; run < answer.runs; run++) {
-      for (const [variant, { restedFor }] of variants.entries()) {
+      for (const [variant, { restedFor, action }] of variants.entries()) {
         const trial = await leadIn(await restedFor(run), { variant, run });
         const { world } = trial;
         const { executed } = world;
-        answer.variants[variant]!.runs.push(await this.#repeat(trial));
+        answer.variants[variant]!.runs.push(await this.#repeat(trial, action));
         if (run === 0) cost += (world.executed - executed + COST_OF_SIZE * world.size) / variants.length;
       }
       const affordable = Math.floor((runs === undefined ? USUAL_COST : MAX_COST) / cost);
@@ -153,7 +157,7 @@ export class Experiment {
       const trial = await leadIn(await variant.restedFor(dot.run), dot);
       const { world } = trial.freeze()();
       const earlier = trial.inputs.length;
-      const run = await this.#repeat(trial);
+      const run = await this.#repeat(trial, variant.action);
       const span = { from: world.now, actionAt: world.now + LEAD_IN, end: trial.world.now };
       recorded.push({ ...span, world, inputs: trial.inputs.slice(earlier), run });
     }
@@ -169,9 +173,13 @@ export class Experiment {
    * gathered more data to lose.
    */
   async #variants(changes: readonly Change[]): Promise<PreparedVariant[]> {
-    const all = [{ name: 'unchanged', lines: [] }, ...changes];
+    const all: Change[] = [{ name: 'unchanged', lines: [] }, ...changes];
     const firsts: Changed[] = [];
-    for (const change of all) firsts.push(await this.#changedInPlace(change));
+    const actions: Action[] = [];
+    for (const change of all) {
+      firsts.push(await this.#changedInPlace(change));
+      actions.push(await this.#actionWith(change));
+    }
     const age = Math.max(...firsts.map(({ trial }) => trial.world.now + phaseOf(trial)));
     const aged = async ({ trial, broken }: Changed): Promise<Rested> => {
       await trial.advance(age - phaseOf(trial) - trial.world.now);
@@ -182,6 +190,8 @@ export class Experiment {
       const groups: Rested[] = [];
       return {
         name: change.name,
+        timing: change.timing ?? 'before',
+        action: actions[index]!,
         broken: first.broken.filter((service) => !this.#rested.broken.includes(service)),
         restedFor: async (run) => {
           const group = first.movesTasks ? Math.floor(run / GROUP) : 0;
@@ -189,6 +199,32 @@ export class Experiment {
         },
       };
     });
+  }
+
+  /** Lines that replace or follow the action are rehearsed once, and then repeated as a part of it. */
+  async #actionWith(change: Change): Promise<Action> {
+    if (isBefore(change)) return this.#action;
+    const [before, rehearsal] = [this.#rested.copy(), this.#rested.copy()];
+    if (change.timing === 'after') {
+      const repetition = this.#action.begin(rehearsal);
+      for (repetition.proceed(); !repetition.isDone; repetition.proceed()) {
+        if (rehearsal.world.now - before.world.now >= LONGEST_RUN)
+          throw new CallError(t`The action does not end, so nothing can be run after it.`);
+        await rehearsal.step(REHEARSAL_STEP);
+      }
+    }
+    await this.#runChange(rehearsal, change);
+    return new Action(rehearsal.inputs.slice(before.inputs.length), before.world, rehearsal.world);
+  }
+
+  async #runChange(trial: Trial, { name, lines }: Change): Promise<void> {
+    const failure = (message: string): CallError => new CallError(t`The change "${name}" failed: ${message}`);
+    const [job] = await runLines(trial, lines, this.#setting.shells, this.#setting.platform).catch((error: unknown) => {
+      throw error instanceof CallError ? failure(error.message) : error;
+    });
+    if (job === undefined) return;
+    const advice = t`A background job does not go on in the copies. To act later, leave out the “&”, and run the commands after the action.`;
+    throw failure(`${job} &\n${advice}`);
   }
 
   async #changedInPlace(change: Change): Promise<Changed> {
@@ -202,26 +238,21 @@ export class Experiment {
   }
 
   /** For each task on the hosts that the action hits, the name of its service. */
-  #hitIn({ world }: Trial): string[] {
-    const { hosts } = this.#action;
+  #hitIn({ world }: Trial, { hosts }: Action = this.#action): string[] {
     const running = world
       .snapshot()
       .tasks.filter(({ state, desiredState }) => state === 'running' && desiredState === 'running');
     return running.flatMap(({ machine, serviceName }) => (hosts.includes(machine ?? '') ? serviceName : [])).sort();
   }
 
-  async #changed({ name, lines }: Change, group: number): Promise<Changed> {
+  async #changed(change: Change, group: number): Promise<Changed> {
     const { copy, broken: known } = this.#rested;
     const trial = copy();
-    if (lines.length === 0) return { trial, broken: known, movesTasks: false };
+    if (change.lines.length === 0 || !isBefore(change)) return { trial, broken: known, movesTasks: false };
     const before = trial.world.snapshot();
     const phase = phaseOf(trial);
     if (group > 0) trial.apply({ kind: 'vary', luck: { series: -1, run: group, heartbeat: phase } });
-    await runLines(trial, lines, this.#setting.shells, this.#setting.platform).catch((error: unknown) => {
-      if (!(error instanceof CallError)) throw error;
-      const { message } = error;
-      throw new CallError(t`The change "${name}" failed: ${message}`);
-    });
+    await this.#runChange(trial, change);
     // A node learns of another heartbeat period with its next heartbeat.
     const broken = await comeToRest(trial, phase + SECOND);
     const ids = new Set(before.tasks.map(({ id }) => id));
@@ -233,10 +264,9 @@ export class Experiment {
     };
   }
 
-  async #repeat(trial: Trial): Promise<Run> {
+  async #repeat(trial: Trial, action: Action): Promise<Run> {
     await trial.advance(LEAD_IN);
-    const action = this.#action;
-    const hit = this.#hitIn(trial);
+    const hit = this.#hitIn(trial, action);
     const observer = new Observer(trial, {
       expectsHarm: action.isFault,
       ignored: this.#ignored,
@@ -258,6 +288,8 @@ export class Experiment {
     };
   }
 }
+
+const isBefore = ({ timing = 'before' }: Change): boolean => timing === 'before';
 
 /** A service counts as broken if it has lacked tasks this shortly before the end, as one in a crash loop has. */
 const RECENT: Micros = 30 * SECOND;

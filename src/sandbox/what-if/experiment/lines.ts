@@ -20,13 +20,13 @@ const COLUMNS = 400;
 /** Creating more tasks would take long, only to find that the cluster is too large. */
 const MAX_REPLICAS = 3500;
 
-/** Throws `CallError` with the output of the first line that fails. */
+/** Returns the background jobs that have not ended. Throws `CallError` with the output of the first line that fails. */
 export async function runLines(
   trial: Trial,
   lines: readonly string[],
   shells: Shells,
   platform: TrialPlatform,
-): Promise<void> {
+): Promise<string[]> {
   let isTooLarge = false;
   const onInput = (input: SessionInput): void => {
     trial.note(input);
@@ -34,6 +34,7 @@ export async function runLines(
   };
   const driver = new WorldDriver(trial.world, { turn: () => platform.turn(), onInput });
   let runner: CommandRunner | undefined;
+  const hosts = new Set<string>();
 
   async function runCommand(line: string): Promise<string | null> {
     runner ??= shells(driver);
@@ -41,6 +42,7 @@ export async function runLines(
     const [host, command] = named ? [named, rest] : [managerOf(trial), line];
     const running = runner.start(host, command, COLUMNS, COMMAND_SECONDS);
     if (!running) return t`no host is named "${host}"`;
+    hosts.add(host);
     let hasEnded = false;
     const ended = running.ended.finally(() => (hasEnded = true));
     while (!hasEnded) {
@@ -59,6 +61,8 @@ export async function runLines(
     const error = /^![a-z]/i.test(line) ? causeFault(trial, line.slice(1)) : await runCommand(line);
     if (error !== null) throw new CallError(`${line}\n${error}`);
   }
+  const jobs = [...hosts].flatMap((host) => runner?.scriptShell(host)?.jobs.jobs ?? []);
+  return jobs.filter(({ status }) => status === null).map(({ text }) => text);
 }
 
 function causeFault(trial: Trial, text: string): string | null {

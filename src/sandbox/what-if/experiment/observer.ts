@@ -35,7 +35,7 @@ const PATIENCE: Micros = 60 * SECOND;
 const PATIENCE_WITHOUT_QUORUM: Micros = 30 * SECOND;
 /** A slow link or disk may harm nothing at first. False alarms count for this long, whatever the length of a run. */
 const ALARM_WINDOW: Micros = 60 * SECOND;
-const LONGEST_RUN: Micros = 900 * SECOND;
+export const LONGEST_RUN: Micros = 900 * SECOND;
 
 export class Observer {
   condition: Condition;
@@ -182,11 +182,13 @@ export class Observer {
   get result(): Omit<Run, 'hit' | 'hitsLeader' | 'error'> {
     const [short] = this.condition.short;
     const update = this.#snapshot.services.find(({ name }) => this.#updated.has(name))?.updateStatus?.state;
+    const failures = loadsOf(this.#snapshot).flatMap((load) => load.failures);
     return {
       figures: this.#figures,
       seconds: this.#secondsTo(this.#trial.world.now),
       settings: [...this.#settings.values()],
       failedNodes: [...this.#failedNodes],
+      requestsLostAt: [...new Set(failures.filter(({ lastAt }) => lastAt > this.#began).map(({ machine }) => machine))],
       disturbed: [...this.disturbedAt.keys()],
       wasShort: this.#wasShort,
       ...(short && { short }),
@@ -196,8 +198,12 @@ export class Observer {
 
   get #figures(): Figures {
     const figures: Figures = {};
-    const downAt = [...this.#failedNodes].map((node) => this.#markedDown.get(node) ?? Number.POSITIVE_INFINITY);
-    const noticedAt = downAt.length > 0 ? Math.max(...downAt) : this.#firstReportAt;
+    // A node that is back before it is marked Down leaves nothing to notice.
+    const downAt = [...this.#failedNodes].flatMap(
+      (node) => this.#markedDown.get(node) ?? (this.condition.absent.includes(node) ? Number.POSITIVE_INFINITY : []),
+    );
+    const reportAt = this.#failedNodes.size > 0 ? null : this.#firstReportAt;
+    const noticedAt = downAt.length > 0 ? Math.max(...downAt) : reportAt;
     if (noticedAt !== null) figures.noticed = Number.isFinite(noticedAt) ? this.#secondsTo(noticedAt) : null;
     if (this.#leaderlessSince !== null) figures.leaderless = null;
     else if (this.#leaderless > 0) figures.leaderless = inSeconds(this.#leaderless);

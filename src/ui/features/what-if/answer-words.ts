@@ -1,24 +1,8 @@
 /** Words the answer to a question, and the names and figures of its measures. */
 import { t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
-import {
-  type Difference,
-  differencesOf,
-  isTime,
-  measuresOf,
-  sampleOf,
-} from '../../../diagnosis/what-if/differences.ts';
+import { type Difference, isTime, measuresOf, sampleOf } from '../../../diagnosis/what-if/differences.ts';
 import type { Answer, Measure, Run, Variant } from '../../../protocol/what-if.ts';
-
-/** The gravest first. */
-const BY_WEIGHT: readonly Measure[] = [
-  'falseAlarms',
-  'lostData',
-  'leaderless',
-  'recovered',
-  'failedRequests',
-  'noticed',
-];
 
 /** `figure` is `Infinity` for never. */
 export function figureText(measure: Measure, figure: number): string {
@@ -42,7 +26,8 @@ export function measureTitle(measure: Measure, variants: readonly Pick<Variant, 
   switch (measure) {
     case 'noticed': {
       const [node, other] = new Set(runs.flatMap(({ failedNodes }) => failedNodes));
-      if (!node) return t`Until the managers notice a failure`;
+      if (!node || runs.some(({ figures, failedNodes }) => 'noticed' in figures && failedNodes.length === 0))
+        return t`Until the managers notice a failure`;
       return other ? t`Until the nodes are marked Down` : t`Until ${node} is marked Down`;
     }
     case 'leaderless':
@@ -83,46 +68,7 @@ export function zeroText(measure: Measure): string {
   return measure === 'lostData' ? t`No data was lost in any run.` : t`No task was missing in any run.`;
 }
 
-export interface Verdict {
-  headline: string;
-  /** What else has changed, and why some runs never recovered. */
-  rest: string[];
-  differences: Difference[];
-}
-
-export function verdictOf(answer: Answer): Verdict {
-  const [unchanged, changed] = answer.variants as [Variant, Variant?];
-  if (!changed) {
-    const headline = luckText(answer);
-    return { headline, rest: endingText(unchanged, false).filter((text) => text !== headline), differences: [] };
-  }
-  const { charted } = chartedMeasures(answer);
-  const isAbsolute = ({ measure, before, after }: Difference): number =>
-    Number(!Number.isFinite(before + after) && (measure === 'leaderless' || measure === 'recovered'));
-  // A quicker update is no gain in itself, but one that drops no request is.
-  const isUpdate = changed.runs.some(({ update }) => update);
-  // Beside a real failure, a false alarm is the price, and not the answer.
-  const hasFailure = changed.runs.some(({ failedNodes }) => failedNodes.length > 0);
-  const weight = ({ measure }: Difference): number => {
-    if (isUpdate && measure === 'failedRequests') return BY_WEIGHT.indexOf('recovered') - 0.5;
-    return hasFailure && measure === 'falseAlarms' ? BY_WEIGHT.indexOf('recovered') + 0.5 : BY_WEIGHT.indexOf(measure);
-  };
-  const differences = differencesOf(unchanged, changed)
-    .filter(({ measure }) => charted.includes(measure))
-    .sort((a, b) => isAbsolute(b) - isAbsolute(a) || weight(a) - weight(b));
-  const [main] = differences;
-  if (!main) {
-    const isHopeless = allRuns(answer.variants).every(({ figures }) => figures.recovered === null);
-    const headline = isHopeless ? t`No clear difference: the swarm recovers in neither case.` : t`No clear difference.`;
-    return { headline, rest: endingText(changed, false), differences };
-  }
-  const sentence = (difference: Difference): string => differenceText(difference, unchanged, changed);
-  const contrary = differences.find(({ isLess, measure }) => isLess !== main.isLess && measure !== 'noticed');
-  const ending = endingText(changed, true);
-  return { headline: sentence(main), rest: [...(contrary ? [sentence(contrary)] : []), ...ending], differences };
-}
-
-function luckText(answer: Answer): string {
+export function luckText(answer: Answer): string {
   const [{ runs }] = answer.variants as [Variant];
   const measure = (['leaderless', 'recovered'] as const).find((one) => chartedMeasures(answer).charted.includes(one));
   if (!measure) return t`No luck was needed: the swarm kept its leader and its tasks in every run.`;
@@ -138,12 +84,12 @@ function luckText(answer: Answer): string {
     : t`By luck alone, the recovery takes from ${least} to ${most}.`;
 }
 
-function differenceText(difference: Difference, unchanged: Variant, changed: Variant): string {
+export function differenceText(difference: Difference, unchanged: Variant, changed: Variant): string {
   const { measure, isLess, before, after } = difference;
   const [endedBefore, ended] = [unchanged, changed].map(
     ({ runs }) => sampleOf(runs, measure).filter(Number.isFinite).length,
   ) as [number, number];
-  const total = changed.runs.length;
+  const total = sampleOf(changed.runs, measure).length;
   const time = roughly(after);
   if (ended === 0) return neverText(measure);
   if (!isTime(measure)) return countText(difference);
@@ -174,7 +120,7 @@ function differenceText(difference: Difference, unchanged: Variant, changed: Var
       : t`A leader would be elected about ${shift} later.`;
   }
   if (after === 0) return t`No task would be missing.`;
-  if (changed.runs.some(({ update }) => update))
+  if ([unchanged, changed].every(({ runs }) => runs.some(({ update }) => update)))
     return isLess ? t`The update would end about ${shift} sooner.` : t`The update would end about ${shift} later.`;
   if (changed.runs.some(({ figures }) => 'noticed' in figures))
     return isLess
@@ -183,7 +129,7 @@ function differenceText(difference: Difference, unchanged: Variant, changed: Var
   return isLess ? t`All tasks would run about ${shift} sooner.` : t`All tasks would run about ${shift} later.`;
 }
 
-function neverText(measure: Measure): string {
+export function neverText(measure: Measure): string {
   if (measure === 'noticed') return t`The failure would not be noticed.`;
   if (measure === 'leaderless') return t`The swarm would be left without a leader.`;
   return measure === 'recovered' ? t`The swarm would not recover.` : t`Requests would keep failing.`;
@@ -207,7 +153,7 @@ function countText({ measure, isLess, before: was, after: is }: Difference): str
 }
 
 /** Says how the runs that did not recover have ended. */
-function endingText({ runs }: Variant, isChanged: boolean): string[] {
+export function endingText({ runs }: Variant, isChanged: boolean): string[] {
   const endless = runs.filter(({ figures }) => figures.recovered === null || figures.leaderless === null);
   const [stuck] = endless;
   const endsAs = (state: string): boolean => runs.every(({ update }) => update === state);

@@ -1,9 +1,9 @@
 /** Draws an answer: for each measure, a row of dots for each variant on one axis, and the medians. */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { scaleLinear } from 'd3-scale';
 import type { JSX } from 'react';
 import { i18n } from '#i18n';
-import { type Difference, isTime, sampleOf } from '../../../diagnosis/what-if/differences.ts';
+import { type Difference, isTime, sampledRuns, sampleOf } from '../../../diagnosis/what-if/differences.ts';
 import { median } from '../../../lib/statistics.ts';
 import type { Answer, Measure, RunRef } from '../../../protocol/what-if.ts';
 import { Tag } from '../../components/tag.tsx';
@@ -81,23 +81,42 @@ function MeasureChart(props: Props & { measure: Measure; rowHeight: number; isFi
     return most < 1 ? `${Math.round(tick * 1000)} ms` : `${tick.toLocaleString(i18n.locale)} s`;
   };
   const title = measureTitle(measure, answer.variants);
-  const isSame = differences !== null && samples.length > 1 && !differences.some((one) => one.measure === measure);
-  const count = samples[0]!.length;
+  const isSame =
+    differences !== null &&
+    samples.length > 1 &&
+    samples.every((sample) => sample.length > 0) &&
+    !differences.some((one) => one.measure === measure);
+  const count = answer.variants[0]!.runs.length;
   return (
     <section aria-label={title} className="flex-none">
       <div className="flex flex-wrap items-baseline gap-x-3">
         <h3 className="text-large font-bold">{title}</h3>
         {isSame && <Tag>{t`No clear difference`}</Tag>}
-        {isFirst && <span className="ml-auto text-small text-t3">{t`Median of ${count} runs`}</span>}
+        {isFirst && (
+          <span className="ml-auto text-small text-t3">
+            {plural(count, { one: '# run', other: 'Median of # runs' })}
+          </span>
+        )}
       </div>
       {samples.map((sample, variant) => {
         const label = labels[variant]!;
+        const runs = sampledRuns(answer.variants[variant]!.runs, measure);
+        const tone = variant === 0 ? 'text-t2' : 'text-accent';
+        const name = <span className="truncate text-lens font-[650] desktop:text-right">{label}</span>;
+        if (sample.length === 0)
+          return (
+            <div key={label} className={`${COLUMNS} ${tone}`}>
+              {name}
+              <span className="text-lens text-t2">{t`does not apply`}</span>
+            </div>
+          );
+        const some = sample.length;
         const middle = figureText(measure, median(sample));
         const [least, greatest] = [figureText(measure, Math.min(...sample)), figureText(measure, Math.max(...sample))];
         const endless = sample.filter((figure) => !Number.isFinite(figure)).length;
         return (
-          <div key={label} className={`${COLUMNS} ${variant === 0 ? 'text-t2' : 'text-accent'}`}>
-            <span className="truncate text-lens font-[650] desktop:text-right">{label}</span>
+          <div key={label} className={`${COLUMNS} ${tone}`}>
+            {name}
             <div className="pt-0.5 phone:order-last phone:col-span-2">
               <DotRow
                 measure={measure}
@@ -105,11 +124,12 @@ function MeasureChart(props: Props & { measure: Measure; rowHeight: number; isFi
                 shape={{ x, room: isTime(measure) ? 0 : 0.7 * (x(1) - x(0)), neverAt, height: rowHeight, diameter }}
                 width={width}
                 label={t`${label}: median ${middle}, from ${least} to ${greatest}`}
-                onWatch={onWatch && ((run) => onWatch({ variant, run }))}
+                onWatch={onWatch && ((run) => onWatch({ variant, run: runs[run]! }))}
               />
             </div>
             <span className="text-right whitespace-nowrap">
-              {endless > 0 && endless < count && (
+              {some < count && <span className="block text-small">{t`in ${some} of ${count} runs`}</span>}
+              {endless > 0 && endless < some && (
                 <span className="block text-small font-semibold text-danger">{t`${endless} without end`}</span>
               )}
               <span

@@ -18,6 +18,8 @@ export async function masked(echoes: string[]): Promise<string[]> {
   return (await maskPrivateValues({ whatIf: useInquiry.getState().inquiry, echoes }, 'work')).echoes;
 }
 
+const cellOf = (figure: number | null | undefined): string => (figure === null ? 'never' : String(figure ?? ''));
+
 export async function downloadCsv(variants: readonly Pick<Variant, 'name' | 'runs'>[]): Promise<void> {
   const names = await masked(variants.map(({ name }) => name));
   const measures = measuresOf(variants);
@@ -25,7 +27,7 @@ export async function downloadCsv(variants: readonly Pick<Variant, 'name' | 'run
     runs.map((run, index) => [
       names[variant]!,
       String(index + 1),
-      ...measures.map((measure) => String(figureOf(run, measure) ?? 'never')),
+      ...measures.map((measure) => cellOf(figureOf(run, measure))),
     ]),
   );
   // Without the byte order mark, Excel reads the file in a legacy encoding.

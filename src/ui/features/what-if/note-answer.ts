@@ -1,7 +1,7 @@
 /** Notes an answered question in the history, so that it becomes a chapter if the lecture is kept as a lesson. */
 import { COMMANDS, type Inquiry } from '../../../protocol/what-if.ts';
 import { call } from '../../state/worker-client.ts';
-import type { Verdict } from './answer-words.ts';
+import type { Verdict } from './verdict.ts';
 
 /** A question with a cluster or an action of its own is no part of the lecture's history. */
 export async function noteAnswer(inquiry: Inquiry, title: string, { headline, rest }: Verdict): Promise<void> {
@@ -10,7 +10,7 @@ export async function noteAnswer(inquiry: Inquiry, title: string, { headline, re
   const { actions } = await call({ call: 'what-if-actions' });
   const action = actions.find(({ subject: { from, to } }) => from < subject.to && to > subject.from);
   if (!action) return;
-  const change = setting === COMMANDS ? { setting, commands: inquiry.commands } : { setting, value };
+  const change = setting === COMMANDS ? { setting, value, commands: inquiry.commands } : { setting, value };
   await call({
     call: 'note',
     note: { is: 'asked', actedAt: action.at, title, answer: [headline, ...rest], ...change },

@@ -206,7 +206,7 @@ function serviceOffers(service: ServiceSettings, { run, nodes, targets }: Circum
           replicas === null
             ? []
             : words([2 * replicas || 1, 1, 2, 3, 5, 10], replicas, (count) => `docker service scale ${name}=${count}`),
-        about: t`The other replicas serve while one is missing. They do not speed up its replacement.`,
+        about: t`A service needs a second replica to serve while one is missing. More replicas do not speed up a replacement.`,
       },
       run.disturbed.includes(name),
     ),

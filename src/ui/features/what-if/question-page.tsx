@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { TriangleAlert } from 'lucide-react';
-import { type JSX, useEffect, useState } from 'react';
+import { type JSX, useEffect } from 'react';
 import { caveatsOf } from '../../../diagnosis/what-if/caveats.ts';
-import { sampleOf } from '../../../diagnosis/what-if/differences.ts';
+import { sampledRuns, sampleOf } from '../../../diagnosis/what-if/differences.ts';
 import { medianIndex } from '../../../lib/statistics.ts';
 import {
   type Answer,
@@ -12,29 +12,31 @@ import {
   DEFAULT_RUNS,
   type Inquiry,
   MANAGERS_TABLE,
-  MAX_LINES,
   type Measure,
   NOTHING,
   type Question,
   type RunRef,
   type Subject,
+  TIMINGS,
+  type Timing,
 } from '../../../protocol/what-if.ts';
 import { Button } from '../../components/button.tsx';
 import { CommandBlock } from '../../components/command-block.tsx';
-import { fieldClass } from '../../components/control-classes.ts';
 import type { MenuItem, MenuSection } from '../../components/menu.tsx';
 import { LoadingBar } from '../../components/progress-bar.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { changeInquiry } from '../../state/what-if.ts';
 import { call, hasOwnWorker } from '../../state/worker-client.ts';
-import { chartedMeasures, type Verdict, verdictOf } from './answer-words.ts';
+import { chartedMeasures } from './answer-words.ts';
 import { Chart } from './chart.tsx';
+import { CommandsForm, linesOf } from './commands-form.tsx';
 import { makeChange } from './make-change.ts';
 import { noteAnswer } from './note-answer.ts';
 import { type Offer, offersFor } from './offers.ts';
 import { ExportButtons, Footer, Header, Headline, Progress, SHEET, Word } from './parts.tsx';
 import { ask, useWork, type Work } from './use-work.ts';
+import { type Verdict, verdictOf } from './verdict.ts';
 import { Watch } from './watch.tsx';
 
 interface Props {
@@ -58,12 +60,13 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
   const choice = offer?.choices.find(({ value }) => value === inquiry.value) ?? offer?.choices[0];
   const price = inquiry.isPrice ? offer?.price : undefined;
   const typed = inquiry.setting === COMMANDS ? linesOf(inquiry.commands ?? '') : [];
+  const timing = (inquiry.setting === COMMANDS && TIMINGS.find((one) => one === inquiry.value)) || 'before';
   const lines = choice?.lines ?? typed;
   const now = offer?.now ?? '';
   const labels = offer && choice ? [t`${now}, as now`, choice.label] : [t`As now`, t`With the commands`];
   const question: Question = {
     subject,
-    changes: lines.length > 0 ? [{ name: labels[1]!, lines }] : [],
+    changes: lines.length > 0 ? [{ name: labels[1]!, lines, timing }] : [],
     instead: price?.lines,
   };
   const isReady = circumstances.value !== null && (inquiry.setting !== COMMANDS || lines.length > 0);
@@ -74,11 +77,16 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
   const revise = (change: Inquiry): void => changeInquiry({ ...inquiry, subject, ...change });
   const watch = hasOwnWorker() && work.state !== 'running' ? (dots: RunRef[]) => revise({ dots }) : null;
 
-  const title = titleOf(offer?.label, choice?.label, typed.length > 0, when);
+  const title = titleOf(offer?.label, choice?.label, typed.length > 0 ? timing : null, when);
   const headline = verdict?.headline;
   // biome-ignore lint/correctness/useExhaustiveDependencies: an answer is noted once, when it is complete.
   useEffect(() => {
-    const asked = { ...inquiry, subject, setting: offer?.id ?? inquiry.setting, value: choice?.value };
+    const asked = {
+      ...inquiry,
+      subject,
+      setting: offer?.id ?? inquiry.setting,
+      value: timing === 'before' ? choice?.value : timing,
+    };
     if (verdict) void noteAnswer(asked, title, verdict);
   }, [answer, headline]);
 
@@ -118,9 +126,21 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
     }
     if (!isOwn && !circumstances.value) return <Trans>What if something had been different when {action}?</Trans>;
     const change = <Word sections={settings}>{inquiry.setting === COMMANDS ? t`these commands` : t`nothing`}</Word>;
+    const items = TIMINGS.map((value) => ({
+      label: timingText(value),
+      checked: value === timing,
+      onAction: () => revise({ value }),
+    }));
+    const order = <Word sections={[{ selection: 'single', items }]}>{timingText(timing)}</Word>;
+    if (timing === 'instead')
+      return (
+        <Trans>
+          What if {change} had been run {order} the action in which {action}?
+        </Trans>
+      );
     return inquiry.setting === COMMANDS ? (
       <Trans>
-        What if {change} had been run before {action}?
+        What if {change} had been run {order} {action}?
       </Trans>
     ) : (
       <Trans>
@@ -134,7 +154,7 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
     <>
       <Header>{sentence()}</Header>
       {inquiry.setting === COMMANDS && (
-        <CommandsForm text={inquiry.commands ?? ''} onRun={(commands) => revise({ commands })} />
+        <CommandsForm timing={timing} text={inquiry.commands ?? ''} onRun={(commands) => revise({ commands })} />
       )}
       {awaitsCommands ? (
         <Headline
@@ -152,7 +172,7 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
           }
         />
       )}
-      {answer && verdict && <Caveats notes={caveatsOf(answer)} />}
+      {answer && verdict && <Caveats notes={caveatsOf(answer, verdict.missed)} />}
       <div className={SHEET}>
         {answer && (
           <Chart
@@ -194,7 +214,7 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
                 {t`What does it cost?`}
               </Button>
             )}
-            {subject.is === 'history' && lines.length > 0 && (
+            {subject.is === 'history' && lines.length > 0 && timing === 'before' && (
               <Button data-not-pictured size="large" onClick={() => makeChange(lines)}>{t`Make this change`}</Button>
             )}
             {watch && (
@@ -215,25 +235,26 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
 }
 
 /** The question as plain text. */
-function titleOf(setting: string | undefined, value: string | undefined, hasCommands: boolean, action: string): string {
+function titleOf(
+  setting: string | undefined,
+  value: string | undefined,
+  timing: Timing | null,
+  action: string,
+): string {
   if (setting && value) return t`What if ${setting} had been ${value} when ${action}?`;
-  const change = hasCommands ? t`these commands` : t`nothing`;
-  return hasCommands
-    ? t`What if ${change} had been run before ${action}?`
-    : t`What if ${change} had been different when ${action}?`;
+  const change = timing ? t`these commands` : t`nothing`;
+  if (!timing) return t`What if ${change} had been different when ${action}?`;
+  const order = timingText(timing);
+  return timing === 'instead'
+    ? t`What if ${change} had been run ${order} the action in which ${action}?`
+    : t`What if ${change} had been run ${order} ${action}?`;
 }
+
+const timingText = (timing: Timing): string => ({ before: t`before`, instead: t`instead of`, after: t`after` })[timing];
 
 /** A lesson names a setting without its service. */
 const offerNamed = (offers: readonly Offer[], name: string | undefined): Offer | undefined =>
   offers.find(({ id }) => id === name) ?? offers.find(({ id }) => id.split(' ')[0] === name) ?? offers[0];
-
-/** Joins continued lines, and drops comments and a pasted prompt. */
-const linesOf = (text: string): string[] =>
-  text
-    .replace(/\\\r?\n/g, ' ')
-    .split('\n')
-    .map((line) => line.trim().replace(/^\$ +/, ''))
-    .filter((line) => line !== '' && !line.startsWith('#'));
 
 function settingsMenu(
   offers: readonly Offer[],
@@ -256,7 +277,7 @@ function settingsMenu(
     {
       selection: 'single',
       items: [
-        item(COMMANDS, t`these commands`, t`Any other change`),
+        item(COMMANDS, t`these commands`, t`Before, instead of or after the action`),
         item(NOTHING, t`nothing`, t`How much was luck?`),
         item(MANAGERS_TABLE, t`1 to 7 managers`, t`How many failures does each size survive?`),
       ],
@@ -268,7 +289,10 @@ function settingsMenu(
 /** The median of each variant, by the measure that the answer is about. */
 function medianRuns(answer: Answer, { differences }: Verdict): RunRef[] {
   const measure: Measure = differences[0]?.measure ?? chartedMeasures(answer).charted[0] ?? 'recovered';
-  return answer.variants.map(({ runs }, variant) => ({ variant, run: medianIndex(sampleOf(runs, measure)) }));
+  return answer.variants.map(({ runs }, variant) => ({
+    variant,
+    run: sampledRuns(runs, measure)[medianIndex(sampleOf(runs, measure))] ?? 0,
+  }));
 }
 
 function Status({
@@ -280,7 +304,8 @@ function Status({
   verdict: Verdict | null;
   about: string;
 }): JSX.Element {
-  if (verdict) return <Headline text={verdict.headline} rest={[...verdict.rest, about].join(' ')} />;
+  if (verdict)
+    return <Headline text={verdict.headline} rest={[...verdict.rest, verdict.isSideEffect ? '' : about].join(' ')} />;
   if (work.state === 'failed') return <Headline isFailure text={t`This could not be tried.`} rest="" />;
   if (work.state === 'cancelled') return <Headline text={t`Cancelled.`} rest={t`An answer needs all runs.`} />;
   return <Headline text={t`Running…`} rest={about} />;
@@ -321,44 +346,6 @@ function ChangeLines({ lines, isSimulatorOnly }: { lines: readonly string[]; isS
           </CommandBlock>
         )
       )}
-    </div>
-  );
-}
-
-function CommandsForm({ text, onRun }: { text: string; onRun(text: string): void }): JSX.Element {
-  const [draft, setDraft] = useState(text);
-  const count = linesOf(draft).length;
-  const canRun = count > 0 && count <= MAX_LINES;
-  return (
-    <div className="mt-1 flex flex-none items-start gap-2">
-      <textarea
-        // biome-ignore lint/a11y/noAutofocus: the user has just chosen to type.
-        autoFocus={text === ''}
-        aria-label={t`Commands`}
-        translate="no"
-        spellCheck={false}
-        autoCapitalize="off"
-        rows={Math.min(4, draft.split('\n').length)}
-        placeholder="docker service update --restart-max-attempts 1 web"
-        value={draft}
-        onChange={({ target }) => setDraft(target.value)}
-        onKeyDown={(event) => {
-          if (event.key !== 'Enter' || event.shiftKey || draft.endsWith('\\')) return;
-          event.preventDefault();
-          if (canRun) onRun(draft);
-        }}
-        className={`${fieldClass} min-w-0 flex-1 resize-none py-1.5 font-mono text-large`}
-      />
-      <Button
-        data-not-pictured
-        variant="primary"
-        size="large"
-        disabled={!canRun}
-        tooltip={t`Shift+Enter begins another line. At most ${MAX_LINES} lines.`}
-        onClick={() => onRun(draft)}
-      >
-        {t`Run`}
-      </Button>
     </div>
   );
 }

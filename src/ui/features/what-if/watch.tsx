@@ -99,6 +99,7 @@ export function Watch({ title, question, dots, labels, measures, view, onBack }:
               name={names[index]!}
               isChanged={dots[index]!.variant > 0}
               run={run}
+              shown={watched.map((one) => one.run)}
               measures={measures}
               elapsed={hasEnded ? Number.POSITIVE_INFINITY : elapsed}
             />
@@ -175,24 +176,28 @@ function Figures(props: {
   name: string;
   isChanged: boolean;
   run: Run;
+  /** The runs of both sides, which share their titles. */
+  shown: Run[];
   measures: readonly Measure[];
   elapsed: number;
 }): JSX.Element {
-  const { name, isChanged, run, measures, elapsed } = props;
+  const { name, isChanged, run, shown, measures, elapsed } = props;
   return (
     <div aria-live="polite" className="flex flex-none gap-x-4 px-4 py-1 text-small text-t2 phone:gap-x-2 phone:px-2">
       <h3
-        className={`w-32 flex-none self-center truncate text-large font-bold phone:sr-only ${isChanged ? 'text-accent' : 'text-t1'}`}
+        className={`w-24 flex-none self-center text-large leading-tight font-bold wrap-anywhere phone:sr-only ${isChanged ? 'text-accent' : 'text-t1'}`}
       >
         {name}
       </h3>
       {measures.map((measure) => {
-        const figure = figureOf(run, measure) ?? Number.POSITIVE_INFINITY;
+        const own = figureOf(run, measure);
+        const figure = own ?? Number.POSITIVE_INFINITY;
+        const text = own === undefined ? t`does not apply` : figureText(measure, figure);
         const isKnown = elapsed >= (isTime(measure) ? figure : Number.POSITIVE_INFINITY);
         return (
-          <p key={measure} className="min-w-0">
-            <span className="block desktop:truncate">{measureTitle(measure, [{ runs: [run] }])}</span>{' '}
-            <b className="text-large text-t1">{isKnown ? figureText(measure, figure) : '…'}</b>
+          <p key={measure} className="flex min-w-0 flex-col justify-between">
+            <span className="leading-tight">{measureTitle(measure, [{ runs: shown }])}</span>{' '}
+            <b className="text-large text-t1">{isKnown ? text : '…'}</b>
           </p>
         );
       })}

@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest';
+import { caveatsOf } from '../../../diagnosis/what-if/caveats.ts';
+import { figuresOf, sampledRuns, sampleOf } from '../../../diagnosis/what-if/differences.ts';
+import type { Answer, Run, Variant } from '../../../protocol/what-if.ts';
+import { verdictOf } from './verdict.ts';
+
+const RUNS = 50;
+const HEALTHY: Run = {
+  figures: { recovered: 27 },
+  seconds: 60,
+  hit: [],
+  hitsLeader: false,
+  failedNodes: [],
+  requestsLostAt: [],
+  disturbed: ['web'],
+  settings: [],
+  wasShort: false,
+};
+const UPDATE = { update: 'completed' };
+const KILL = {
+  figures: { noticed: 12, recovered: 18, failedRequests: 5 },
+  hit: ['web'],
+  failedNodes: ['node4'],
+  requestsLostAt: ['node4'],
+  wasShort: true,
+};
+const MISS = { ...KILL, figures: { ...KILL.figures, recovered: 0 }, hit: [], wasShort: false };
+
+function answerOf(usual: Partial<Run>, changed: (index: number) => Partial<Run>, more?: Partial<Variant>): Answer {
+  const variant = (run: typeof changed): Variant => ({
+    name: '',
+    timing: 'before',
+    broken: [],
+    runs: Array.from({ length: RUNS }, (_, index) => ({ ...HEALTHY, ...run(index) })),
+  });
+  return {
+    variants: [variant(() => usual), { ...variant(changed), ...more }],
+    runs: RUNS,
+    wanted: RUNS,
+    wasBusy: false,
+    ignored: [],
+  };
+}
+
+test('a fault that misses the tasks is the headline, and the failed requests are explained', () => {
+  const answer = answerOf(KILL, () => MISS);
+  const { headline, rest, isSideEffect, missed } = verdictOf(answer);
+  expect(headline).toBe('The fault would miss web: the change leaves no task in its way.');
+  expect(rest.at(-1)).toBe('Requests still fail, because the clients call node4 directly until it is marked Down.');
+  expect([isSideEffect, caveatsOf(answer, missed)]).toEqual([true, []]);
+});
+
+test('requests that are lost elsewhere are not blamed on the failed node', () => {
+  expect(verdictOf(answerOf(KILL, () => ({ ...MISS, requestsLostAt: ['node2'] }))).rest).toEqual([
+    'No task would be missing.',
+  ]);
+});
+
+test('another action has moved nothing', () => {
+  const answer = answerOf(KILL, () => MISS, { timing: 'instead' });
+  expect([verdictOf(answer).headline, caveatsOf(answer)]).toEqual(['No task would be missing.', []]);
+});
+
+test.each<[string, Partial<Run>, Partial<Variant>?]>([
+  ['The update would end about 4 s sooner.', {}],
+  ['The change itself would leave web short of tasks.', {}, { broken: ['web'] }],
+  ['The update would fail and be paused.', { update: 'paused' }],
+  ['The update would fail and be rolled back.', { update: 'rollback_completed' }],
+  ['The action would fail.', { error: 'no such service' }],
+  ['More data would be lost.', { figures: { recovered: 23, lostData: 3 } }],
+  ['Requests would keep failing.', { figures: { recovered: 23, failedRequests: null } }],
+  ['Tasks would be missing for a while.', { wasShort: true }],
+])('a quicker update leads with: %s', (headline, run, more = {}) => {
+  expect(verdictOf(answerOf(UPDATE, () => ({ ...UPDATE, figures: { recovered: 23 }, ...run }), more)).headline).toBe(
+    headline,
+  );
+});
+
+test('quick runs do not hide those that never recover', () => {
+  const answer = answerOf({}, (index) => ({ figures: { recovered: index < 14 ? null : 5 } }));
+  expect(verdictOf(answer).headline).toBe('The swarm would not recover in 14 of 50 runs.');
+});
+
+test('a run without a failure has no figure for noticing one', () => {
+  const answer = answerOf(UPDATE, (index) => ({
+    ...UPDATE,
+    figures: { recovered: 27, ...(index === 7 && { noticed: 1 }) },
+  }));
+  const [usual, changed] = answer.variants as [Variant, Variant];
+  expect([sampleOf(usual.runs, 'noticed'), sampledRuns(changed.runs, 'noticed')]).toEqual([[], [7]]);
+  expect(figuresOf(usual.runs[0]!, ['noticed', 'recovered'])).toStrictEqual({ recovered: 27 });
+  expect(verdictOf(answer).differences).toEqual([]);
+});
