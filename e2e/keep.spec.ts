@@ -100,8 +100,8 @@ test('a lecture becomes a lesson that ends the same way for a student', async ({
   await expect(student.region).toContainText('Watch the timers.');
   await student.button('Next').click();
   await expectStep('Draining node5');
-  await student.button('Play all').click();
-  await student.advanceUntil(() => student.button('Play all').isEnabled());
+  await student.button('Play this step').click();
+  await student.advanceUntil(() => student.button('Play this step').isEnabled());
   await student.button('Next').click();
   await expectStep('web scales to 3');
   await expect(student.region).not.toContainText('docker service scale');

@@ -46,12 +46,12 @@ describe('a lecture with three exercises and a question', () => {
       [parseMove('node1: cd /home/docker/examples')],
     ]);
     expect(tried[1]!.goals.map(({ say }) => say)).toEqual([
-      'Running redis tasks: 1',
-      'redis uses the image redis:3.2',
       'Running vote tasks: 2',
       'vote uses the image bretfisher/examplevotingapp_vote:latest',
-      'redis has --network front --constraint node.role==worker',
+      'Running redis tasks: 1',
+      'redis uses the image redis:3.2',
       'vote has --publish 80:80 --network front',
+      'redis has --network front --constraint node.role==worker',
     ]);
   });
 

@@ -108,7 +108,7 @@ export function ChapterPage({ draft, chapter, exits }: Props): JSX.Element {
           disabled={!result || moves.length === 0}
           onClick={() => setPlayed({ key, times: plays + 1 })}
         >
-          {t`Replay`}
+          {t`Play this step`}
         </Button>
         {formButton('prediction', t`Ask for a prediction`)}
         {formButton('exercise', t`Make it an exercise`)}

@@ -10,6 +10,7 @@ import { LoadingBar } from '../../components/progress-bar.tsx';
 import { card } from '../../components/surfaces.ts';
 import { HandOutButtons } from '../../player/handout/hand-out-buttons.tsx';
 import { markdownDraft, useUserLessons } from '../../player/store/user-lessons.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { ChapterList } from './chapter-list.tsx';
 import { ChapterPage } from './chapter-page.tsx';
@@ -39,8 +40,15 @@ interface Props {
 
 export function KeepScreen({ recapOf, onEdit }: Props): JSX.Element {
   const { lecture, draft, lesson, edits, undone, failure } = useKeep();
-  useEffect(pauseMeanwhile, []);
-  useEffect(() => beginKeeping(recapOf), [recapOf]);
+  // After a reload, this screen can open before the cluster has.
+  const session = useCluster(({ snapshot, isRecorded, sessionNumber }) =>
+    snapshot && !isRecorded ? sessionNumber : null,
+  );
+  useEffect(() => {
+    if (session === null) return;
+    beginKeeping(recapOf);
+    return pauseMeanwhile();
+  }, [session, recapOf]);
   const hasChapters = draft !== null && draft.chapters.length > 0;
   return (
     <Modal

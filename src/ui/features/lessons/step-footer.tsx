@@ -76,7 +76,7 @@ export function StepFooter({ step, className }: { step: Step; className: string 
         </Button>
         {offersHelp && <HelpButtons isBusy={isBusy || isChecking} solution={solution} />}
         {isChapter && solution && (
-          <Button icon={Play} disabled={isBusy} onClick={() => void playChapter()}>{t`Play all`}</Button>
+          <Button icon={Play} disabled={isBusy} onClick={() => void playChapter()}>{t`Play this step`}</Button>
         )}
         {isChapter && (
           <IconButton
