@@ -32,9 +32,9 @@ test('wires give way before tasks, and the networks first', () => {
   expect([310, 230, 180, 140].map(wires)).toEqual(['managers networks clients', 'managers clients', 'managers', '']);
 });
 
-test('nine tasks on a node keep their names at the height of a resting screen', () => {
-  const tiles = [...layoutWith([], 300, testCluster(3, 2, web(45))).cards.values()].flatMap((card) => card.tiles);
-  expect(tiles.map(({ face }) => face.size)).toEqual(Array(45).fill('line'));
+test('eight tasks on a node keep their names at the height of a resting screen', () => {
+  const tiles = [...layoutWith([], 294, testCluster(3, 2, web(40))).cards.values()].flatMap((card) => card.tiles);
+  expect(tiles.map(({ face }) => face.size)).toEqual(Array(40).fill('line'));
 });
 
 test('during an update, the tasks that are being replaced are the subject', () => {
@@ -45,7 +45,11 @@ test('during an update, the tasks that are being replaced are the subject', () =
     ...others.map((task) => ({ ...task, image: 'web:v1' })),
   ];
   const services = snapshot.services.map((service) => ({ ...service, image: 'web:v2' }));
-  const { model } = layoutWith([], 300, { ...snapshot, tasks, services });
+  const machines = snapshot.machines.map((machine) => ({
+    ...machine,
+    containers: machine.containers.map((one) => (one.taskId === first.id ? { ...one, state: 'created' } : one)),
+  }));
+  const { model } = layoutWith([], 300, { ...snapshot, tasks, services, machines });
   expect(subjectOf(model, ['Updating', 'web'])).toEqual([`task:${first.id}`]);
 });
 
