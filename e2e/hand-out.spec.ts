@@ -151,8 +151,12 @@ test('the handout has a picture, the commands and the recap of each chapter', as
   await expect(page.locator('[data-printed] footer')).toHaveText('Answers 2: B');
   const pictures = await chapters
     .locator('img')
-    .evaluateAll((all: HTMLImageElement[]) => all.map(({ src, naturalWidth }) => ({ src, naturalWidth })));
+    .evaluateAll((all: HTMLImageElement[]) =>
+      all.map(({ src, naturalWidth, naturalHeight }) => ({ src, naturalWidth, naturalHeight })),
+    );
   expect(pictures.map(({ naturalWidth }) => naturalWidth)).toEqual([1920, 1920, 1920, 1920]);
+  // The listing of the third chapter takes no height from its picture.
+  expect(pictures[2]!.naturalHeight).toBe(pictures[1]!.naturalHeight);
   expect(pictures[3]!.src).toBe(pictures[2]!.src);
   // The lesson has played in a frame, beside the teacher's cluster.
   expect((await swarm.snapshot()).machines).toHaveLength(5);

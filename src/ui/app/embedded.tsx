@@ -16,6 +16,7 @@ import { useCapability } from '../state/capabilities.ts';
 import { useAfterFirstPaint } from '../state/first-paint.ts';
 import { useGuide } from '../state/guide.ts';
 import { isLessonFigure } from '../state/is-lesson-figure.ts';
+import { frameExportIn } from '../state/scene-frame.ts';
 import { useSidePanel } from '../state/side-panel.ts';
 import { startEmbedControl } from './embed-control.ts';
 import { FullScreenButton } from './full-screen-button.tsx';
@@ -29,6 +30,9 @@ const FigureControl = lazyWithRetry(() => import('../features/reading/figure-con
 
 /** The frame is only a picture, so its controls could not be used. */
 const IS_INERT = globalThis.frameElement?.hasAttribute('inert') ?? false;
+
+/** Exports leave out the terminal, whose listings would only squeeze the picture. */
+const isExported = frameExportIn(location.search) !== null;
 
 export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
   const hasPainted = useAfterFirstPaint();
@@ -75,7 +79,7 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
           </ErrorBoundary>
         </div>
       )}
-      {hasScene && !has('terminal') && (
+      {hasScene && !has('terminal') && !isExported && (
         <ErrorBoundary>
           <ProjectedTerminal />
         </ErrorBoundary>

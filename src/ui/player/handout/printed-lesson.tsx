@@ -105,7 +105,7 @@ function Actions({ moves }: { moves: readonly Move[] }): JSX.Element | null {
     <div className={`${well} px-2.5 py-1.5 text-small`}>
       {[...actions.entries()].map(([index, move]) =>
         move.kind === 'command' ? (
-          <p key={index} translate="no" className="font-mono whitespace-pre-wrap wrap-anywhere">
+          <p key={index} translate="no" className="pl-4 -indent-4 font-mono whitespace-pre-wrap wrap-anywhere">
             <span className="text-t2">{`${move.host} $ `}</span>
             {move.command}
           </p>
