@@ -9,6 +9,7 @@ import { contentSecurityPolicy } from './src/tooling/plugins/content-security-po
 import { inlineAssets } from './src/tooling/plugins/inline-assets.ts';
 import { inlinePassages } from './src/tooling/plugins/inline-passages.ts';
 import { inlineWorker } from './src/tooling/plugins/inline-worker.ts';
+import { JQ_PACKAGE, jqBinary } from './src/tooling/plugins/jq-binary.mjs';
 import { noticesFile } from './src/tooling/plugins/notices-file.ts';
 import { offline } from './src/tooling/plugins/offline.ts';
 import { translations } from './src/tooling/site/build-page.mjs';
@@ -31,8 +32,8 @@ const workerChunks = [chunkOf('engine', 'src/worker/worker-session.ts'), chunkOf
 /** `npm run build:single`: everything in one page, which also works from a disk. */
 const isSingle = process.env.SWARMSCOPE_SINGLE === '1';
 
-const notices = createNotices(STYLE_PACKAGES);
-const workerPlugins = (): Plugin[] => [...translate(), notices.collect];
+const notices = createNotices([...STYLE_PACKAGES, JQ_PACKAGE]);
+const workerPlugins = (): Plugin[] => [...translate(), jqBinary, notices.collect];
 
 const single = {
   define: { 'import.meta.env.SWARMSCOPE_SINGLE': 'true' },
@@ -67,6 +68,8 @@ const codeParts = createCodeParts();
 const folder = {
   plugins: [
     ...translate(),
+    // The development server transforms the worker's code with these plugins.
+    jqBinary,
     firstSnapshot(translate),
     ariaLocales,
     react(),

@@ -77,6 +77,6 @@ test('the single-file build works from disk', async ({ swarm }) => {
     .click();
   await expect(page.getByText('Step 1 of')).toBeVisible();
   const notices = await page.evaluate(() => document.lastChild?.textContent);
-  for (const name of ['react-dom', 'unbash', '@fontsource-variable/jetbrains-mono'])
+  for (const name of ['react-dom', 'unbash', 'jq-wasm', '@fontsource-variable/jetbrains-mono'])
     expect(notices).toContain(`\n${name} `);
 });

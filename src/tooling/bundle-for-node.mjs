@@ -5,6 +5,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { rolldown } from 'rolldown';
 import { englishMacros } from './english-macros.mjs';
 import { root } from './ensure.mjs';
+import { JQ_PACKAGE, jqBinary } from './plugins/jq-binary.mjs';
 import { createNotices, NOTICES_FILE } from './site/notices.mjs';
 
 const ENTRIES = {
@@ -22,13 +23,13 @@ const TYPED_FOLDERS = ['node', 'protocol', 'scripting'];
 /** @param {string} folder is replaced */
 export async function bundleForNode(folder) {
   rmSync(folder, { recursive: true, force: true });
-  const notices = createNotices();
+  const notices = createNotices([JQ_PACKAGE]);
   const bundle = await rolldown({
     cwd: root,
     input: ENTRIES,
     preserveEntrySignatures: 'allow-extension',
     platform: 'node',
-    plugins: [englishMacros, notices.collect],
+    plugins: [englishMacros, jqBinary, notices.collect],
     // Optional native add-ons of `ws`, which works without them.
     external: [/^node:/, 'bufferutil', 'utf-8-validate'],
     logLevel: 'warn',

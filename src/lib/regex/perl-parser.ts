@@ -1,5 +1,5 @@
 /**
- * Parses a Perl-style regular expression into a syntax tree, for `grep -P` (PCRE) and jq (Oniguruma).
+ * Parses a Perl-style regular expression into a syntax tree, for `grep -P` (PCRE).
  * Simplified: no recursion, conditionals, callouts or Unicode properties beyond letters, digits, punctuation and blanks.
  */
 import { ownValue } from '../go-template/own-value.ts';

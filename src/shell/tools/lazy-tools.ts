@@ -1,6 +1,6 @@
 /** The shell's tools by name. Their code loads when the first one is run. */
 import { LazyCode } from '../os/lazy-import.ts';
-import type { Program } from '../process.ts';
+import type { Process, Program } from '../process.ts';
 
 const names = [
   'awk',
@@ -42,7 +42,6 @@ const names = [
   'install',
   'join',
   'journalctl',
-  'jq',
   'ln',
   'ls',
   'man',
@@ -97,6 +96,17 @@ const names = [
 
 export const toolsCode = new LazyCode(() => import('./registry.ts'));
 
-export const tools: ReadonlyMap<string, Program> = new Map(
-  names.map((name) => [name, toolsCode.program((code) => (process) => code.runGuarded(name, code[name], process))]),
-);
+/** jq is so large that it loads only when it is used itself. */
+export const jqCode = new LazyCode(async () => {
+  const [{ runGuarded }, { loadJq }] = await Promise.all([toolsCode.fetch(), import('./jq/jq.ts')]);
+  const jq = await loadJq();
+  return (process: Process) => runGuarded('jq', jq, process);
+});
+
+export const tools: ReadonlyMap<string, Program> = new Map<string, Program>([
+  ...names.map((name): [string, Program] => [
+    name,
+    toolsCode.program((code) => (process) => code.runGuarded(name, code[name], process)),
+  ]),
+  ['jq', jqCode.program((jq) => jq)],
+]);

@@ -22,7 +22,6 @@ export { find } from './find.ts';
 export { runGuarded } from './guarded-tool.ts';
 export { df, free, id, ps, uptime } from './host-status.ts';
 export { journalctl } from './journalctl.ts';
-export { jq } from './jq/jq.ts';
 export { ls } from './ls.ts';
 export { man } from './man.ts';
 export { factor, getconf, numfmt } from './numbers.ts';

@@ -14,7 +14,8 @@ export function withPolicy(html: string): string {
     "default-src 'self'",
     "object-src 'none'",
     "media-src 'none'",
-    `script-src 'self' ${inline.join(' ')}`,
+    // jq is WebAssembly, and the single file's worker inherits this policy.
+    `script-src 'self' 'wasm-unsafe-eval' ${inline.join(' ')}`,
     // xterm and CodeMirror inject their own styles.
     "style-src 'self' 'unsafe-inline'",
     // A lesson can show images from any site.
