@@ -27,7 +27,9 @@ const translate = (): Plugin[] => [language ? inLanguage(language, import.meta.d
 const initialChunks = [chunkOf('first', 'src/ui/app/boot.ts'), { name: 'page', tags: ['$initial'] }];
 
 /** Makes one chunk each of the engine and the shell. A worker cannot preload, so it would find their parts only one after the other. */
-const workerChunks = [chunkOf('engine', 'src/worker/worker-session.ts'), chunkOf('commands', 'src/worker/commands.ts')];
+const workerChunks = [chunkOf('engine', 'src/worker/worker-session.ts'),
+  // The hosts' shell and the images' programs both need this, but neither should wait for the other.
+  chunkOf('shell-parser', 'src/lib/shell/syntax.ts'), chunkOf('commands', 'src/worker/commands.ts')];
 
 /** `npm run build:single`: everything in one page, which also works from a disk. */
 const isSingle = process.env.SWARMSCOPE_SINGLE === '1';

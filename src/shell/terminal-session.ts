@@ -4,7 +4,7 @@
  */
 
 import type { CancelSignal } from '../protocol/api.ts';
-import { parseShell } from './interpreter/syntax.ts';
+import { parseShell } from '../lib/shell/syntax.ts';
 import { type Completions, commonPrefix, completeLine, displayNames, writeWord } from './line-editor/completion.ts';
 import { type Expanded, expandHistory } from './line-editor/history-expansion.ts';
 import { type Key, KeyDecoder } from './line-editor/keys.ts';

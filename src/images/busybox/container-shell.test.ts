@@ -66,6 +66,11 @@ describe('the shell in a container', () => {
       'timeout 9 sleep 1; echo $?; timeout 2 sh -c "while :; do sleep 1; done"; echo $?; sleep 9; echo end',
       '0\n143\nend\n',
     ],
+    ['while !(true); do echo no; done; !(false) && echo yes', 'yes\n'],
+    ['case a in a) echo 1;& b) echo 2;;& a) echo 3;; *) echo 4;; esac', '1\n2\n3\n'],
+    ['p=/a/b; echo ${p//\\//-} ${p:1:1} $(( "1" + $(echo 2) ))', '-a-b a 3\n'],
+    ['cat <<-E\n\ta \\$b\n\t$0\n\tE', 'a $b\nsh\n'],
+    ['if true; then\r\n  echo a\r\nfi\r\n', 'a\n'],
     ['printf abc | sha256sum | cut -c1-8', 'ba7816bf\n'],
   ])('runs %s', (text, out) => {
     expect(sh(text)).toMatchObject({ out, err: '' });
@@ -74,10 +79,19 @@ describe('the shell in a container', () => {
   it.each([
     ['echo "open', 'sh: syntax error: unterminated quoted string\n'],
     ['while true; do echo', 'sh: syntax error: unexpected end of file (expecting "done")\n'],
+    ['echo a; fi', 'sh: syntax error: unexpected "fi"\n'],
+    ['sleep 1 &; echo a', 'sh: syntax error: unexpected ";"\n'],
     ['echo ${X:?is needed}; echo no', 'sh: X: is needed\n'],
     ['f() { f; }; f', 'sh: maximum nesting level exceeded\n'],
   ])('stops with an error at %s', (text, err) => {
     expect(sh(text)).toEqual({ out: '', err, exit: 2 });
+  });
+
+  it.each([
+    ['echo a\n&& echo b', 'unexpected "&&"'],
+    ['echo a\necho b; if true; then\necho c', 'unexpected end of file (expecting "fi")'],
+  ])('runs the lines before the syntax error in %j', (text, problem) => {
+    expect(sh(text)).toEqual({ out: 'a\n', err: `sh: syntax error: ${problem}\n`, exit: 2 });
   });
 
   it('exits from a trap that fires during a command substitution', () => {

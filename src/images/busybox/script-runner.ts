@@ -153,7 +153,7 @@ function control(
     case 'negate':
       state.status = state.status === 0 ? 1 : 0;
       return;
-    case 'incomplete':
+    case 'invalid':
       throw new ShellError(`syntax error: ${instruction.problem}`);
   }
 }
@@ -197,8 +197,9 @@ export function serve(context: ProgramContext, state: ScriptState): void {
   }
   if (reading === 'prompt') {
     if (line === null) return context.exit(state.status);
-    const code = compileScript(`${state.typed}${line}\n`);
-    const isOpen = code[0]?.op === 'incomplete' || /(^|[^\\])\\$/.test(line);
+    const code = compileScript(context, `${state.typed}${line}\n`);
+    const last = code.at(-1);
+    const isOpen = (last?.op === 'invalid' && last.isIncomplete) || /(^|[^\\])\\$/.test(line);
     state.typed = isOpen ? `${state.typed}${line}\n` : '';
     Object.assign(topFrame(state), { code: isOpen ? [] : code, at: 0 });
   } else assignLine(state, reading, line);

@@ -4,7 +4,6 @@
  */
 
 import type { ProgramContext } from '../../engine/runtime/program.ts';
-import { memoized } from '../../lib/memoized.ts';
 import type { Output } from './command.ts';
 import type { ZeroStream } from './memory-hog.ts';
 import type { Listener } from './netcat-listener.ts';
@@ -50,9 +49,6 @@ export interface ScriptState extends ShellState, ZeroStream {
   direct: boolean;
 }
 
-/** Health checks and crash loops run the same script again and again. Running does not change its instructions. */
-const compileInline = memoized(compileScript);
-
 /** `['sh', '-c', TEXT]` is a script; anything else is one command. */
 export function initialState(context: ProgramContext, argv: readonly string[]): ScriptState {
   const [name = '', ...args] = argv;
@@ -61,7 +57,7 @@ export function initialState(context: ProgramContext, argv: readonly string[]): 
   const [text = '', ...parameters] = operands;
   const isInline = options.includes('c');
   const readsCommands = startsShell && !isInline && (operands.length === 0 || options.includes('s'));
-  const code = isInline ? compileInline(text) : readsCommands ? [] : compileCommand(argv);
+  const code = isInline ? compileScript(context, text) : readsCommands ? [] : compileCommand(argv);
   return Object.assign(initialShell(code, isInline && parameters.length > 0 ? parameters : [name], options), {
     pending: [],
     background: null,

@@ -7,7 +7,7 @@ import { finishNow } from '../../lib/text-tools/tool.ts';
 import { noteIgnored } from './command.ts';
 import { listFolder } from './file-commands.ts';
 import { ShellError, type ShellState, topFrame, variableOf } from './shell-state.ts';
-import type { Word, WordPart } from './shell-tokens.ts';
+import type { Word, WordPart } from './shell-words.ts';
 
 /** A field, and the same text as a pattern in which the quoted characters are escaped. */
 interface Field {
@@ -132,14 +132,13 @@ function lookUp(context: ProgramContext, state: ShellState, name: string): strin
 }
 
 function parameterValue(context: ProgramContext, state: ShellState, part: WordPart & { kind: 'parameter' }): string {
-  const { name, operator, operand } = part;
+  const { name, operator, operand, second } = part;
   const found = lookUp(context, state, name);
   const value = found ?? '';
   const isMissing = operator.startsWith(':') ? value === '' : found === null;
   const text = (): string => expandText(context, state, operand);
   switch (operator.replace(/^:(?=.)/, '')) {
     case '':
-      if (operand.length > 0) noteIgnored(context, `'${text()}' in \${${name}${text()}}`);
       if (isMissing && state.scope.options.includes('u')) throw new ShellError(`${name}: parameter not set`);
       return value;
     case 'length':
@@ -155,15 +154,13 @@ function parameterValue(context: ProgramContext, state: ShellState, part: WordPa
       if (isMissing) throw new ShellError(`${name}: ${text() || 'parameter not set or null'}`);
       return value;
     case ':': {
-      const [start = 0, length] = text()
-        .split(':')
-        .map((term) => Number(calculate(context, state, term)));
-      return value.slice(start).slice(0, length);
+      const numberOf = (word: Word): number => Number(calculate(context, state, expandText(context, state, word)));
+      return value.slice(numberOf(operand)).slice(0, second && numberOf(second));
     }
     case '/':
     case '//': {
-      const [pattern = '', ...replacement] = expandPattern(context, state, operand).split('/');
-      return replaced(value, globPattern(pattern), replacement.join('/').replace(/\\(.)/g, '$1'), operator === '//');
+      const pattern = globPattern(expandPattern(context, state, operand));
+      return replaced(value, pattern, expandText(context, state, second ?? []), operator === '//');
     }
     default:
       return globPattern(expandPattern(context, state, operand)).trim(value, operator);

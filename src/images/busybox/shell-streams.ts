@@ -30,7 +30,7 @@ export function openStreams(context: ProgramContext, state: ShellState, command:
 }
 
 function redirect(context: ProgramContext, streams: Streams, { operator }: Redirection, target: string): string | null {
-  if (/^[3-9]/.test(operator) || (operator.endsWith('&') && /^[3-9]$/.test(target))) {
+  if (/^([3-9{]|\d\d)/.test(operator) || (operator.endsWith('&') && /^([3-9]|\d\d+)$/.test(target))) {
     noteIgnored(context, `the redirection ${operator}${target}`);
     return null;
   }

@@ -1,19 +1,14 @@
 /**
- * Compiles a container's shell script into instructions, so that a sleeping script is plain data. It covers the POSIX
- * grammar, and bash's `[[ ]]`, `(( ))`, `function`, `&>` and `<<<`.
+ * Compiles the syntax tree of a container's shell script into instructions, so that a sleeping script is plain data.
  *
- * Simplified: a reserved word or parenthesis in the wrong place is skipped instead of being a syntax error.
+ * Simplified: every shell understands bash's syntax, and Windows line ends.
  */
+import type * as syntax from 'unbash';
+import type { ProgramContext } from '../../engine/runtime/program.ts';
+import { memoized } from '../../lib/memoized.ts';
 import { escapePattern } from '../../lib/regex/glob.ts';
-import {
-  IncompleteScript,
-  literal,
-  plainText,
-  type Token,
-  tokenize,
-  type Word,
-  type WordPart,
-} from './shell-tokens.ts';
+import { parseShell, type SyntaxProblem } from '../../lib/shell/syntax.ts';
+import { literal, parameter, unsimulated, type Word, type WordPart, WordReader } from './shell-words.ts';
 
 /** `operator` is as written, such as `2>&` or `<<`. The target of a here-document is its body. */
 export interface Redirection {
@@ -68,104 +63,164 @@ export type Instruction =
   | { op: 'match'; subject: Word; patterns: Word[]; to: number }
   | { op: 'define'; name: string; code: Instruction[] }
   | { op: 'negate' }
-  /** The script ended too early. */
-  | { op: 'incomplete'; problem: string };
+  /** Stands for the rest of a script from its first syntax error. `isIncomplete`: more lines could correct it. */
+  | { op: 'invalid'; problem: string; isIncomplete: boolean };
 
-export function compileScript(text: string): Instruction[] {
-  try {
-    return new Compiler(tokenize(text)).compile();
-  } catch (error) {
-    if (!(error instanceof IncompleteScript)) throw error;
-    return [{ op: 'incomplete', problem: error.message }];
-  }
+/** Health checks and crash loops run the same script again and again. Running does not change its instructions. */
+const compileStrictly = memoized((text) => compile(text, false));
+
+export function compileScript({ earlier }: ProgramContext, text: string): Instruction[] {
+  return earlier.includes('lenientScripts') ? compile(text, true) : compileStrictly(text);
 }
 
 /** Returns the code for one command whose words need no expansion. */
 export function compileCommand(argv: readonly string[]): Instruction[] {
-  return [{ op: 'run', assignments: [], words: argv.map(literal), redirections: [] }];
+  return [simpleCommand(argv.map(literal))];
+}
+
+/** A shell reads a script command by command, so the lines before a syntax error run. */
+function compile(text: string, isLenient: boolean): Instruction[] {
+  const source = `${text.replaceAll('\r\n', '\n')}\n`;
+  const parsed = isLenient ? parseSkipping(source) : parseShell(source);
+  if (parsed.ok) return new Compiler(source, isLenient).compile(parsed.script);
+  const { error } = parsed;
+  const before = isLenient || error.intactUpTo === 0 ? [] : compile(source.slice(0, error.intactUpTo), false);
+  return [...before, { op: 'invalid', problem: wordsFor(error), isIncomplete: error.kind === 'incomplete' }];
+}
+
+/** For the earlier rule `lenientScripts`: `&&` and `||` continue the line before, and any other misplaced token ends a command. */
+function parseSkipping(source: string): ReturnType<typeof parseShell> {
+  for (let text = source; ; ) {
+    const parsed = parseShell(text);
+    if (parsed.ok || parsed.error.kind === 'incomplete') return parsed;
+    const { token, at } = parsed.error;
+    if (token === '\n') return parsed;
+    const before = text.slice(0, at);
+    const continues = /^(&&|\|\|)$/.test(token) && before.slice(before.trimEnd().length).includes('\n');
+    text = continues ? before.trimEnd() + text.slice(at) : `${before}\n${text.slice(at + token.length)}`;
+  }
+}
+
+/** Source: `busybox: shell/ash.c`. */
+function wordsFor(error: SyntaxProblem): string {
+  if (error.kind === 'syntax') return `unexpected ${error.token === '\n' ? 'newline' : `"${error.token}"`}`;
+  const { closer } = error;
+  if (closer === '"' || closer === "'") return 'unterminated quoted string';
+  if (closer === '`') return 'EOF in backquote substitution';
+  return `unexpected end of file${closer ? ` (expecting "${closer}")` : ''}`;
+}
+
+function simpleCommand(words: Word[]): SimpleCommand {
+  return { op: 'run', assignments: [], words, redirections: [] };
 }
 
 const isCommand = (instruction: Instruction): instruction is SimpleCommand | Group =>
   instruction.op === 'run' || instruction.op === 'group';
 
-class Compiler {
-  private readonly tokens: Token[];
-  private at = 0;
-  private code: Instruction[] = [];
+const quotedWord = (word: Word): Word => word.map((part) => ({ ...part, quoted: true }));
 
-  constructor(tokens: Token[]) {
-    this.tokens = tokens;
+class Compiler {
+  private readonly source: string;
+  private readonly isLenient: boolean;
+  private code: Instruction[] = [];
+  private slots = 0;
+  /**
+   * A word's command substitutions run before the command that it belongs to.
+   * Simplified: the one in `${NAME:-$(COMMAND)}` runs even if its output is not needed.
+   */
+  private readonly words = new WordReader((text) => {
+    const slot = this.slots++;
+    this.code.push({ op: 'group', kind: 'subshell', code: compile(text, this.isLenient), redirections: [], slot });
+    return slot;
+  });
+
+  constructor(source: string, isLenient: boolean) {
+    this.source = source;
+    this.isLenient = isLenient;
   }
 
-  compile(): Instruction[] {
-    this.list([]);
+  compile(script: syntax.Script): Instruction[] {
+    this.list(script);
     return this.code;
   }
 
-  /** Compiles commands up to one of these words or operators, and consumes and returns it. */
-  private list(ends: readonly string[]): string {
-    while (this.at < this.tokens.length) {
-      const before = this.at;
-      const next = this.peek();
-      if (ends.includes(next)) {
-        this.at++;
-        return next;
-      }
-      this.andOr();
+  private list({ commands }: Pick<syntax.CompoundList, 'commands'>): void {
+    for (const { command, background } of commands) {
+      if (command.type === 'AndOr') this.andOr(command);
+      else this.pipeline(command);
       const last = this.code.at(-1);
-      if (this.accept('&') && last && isCommand(last)) last.background = true;
-      if (this.at === before) this.at++;
+      if (background && last && isCommand(last)) last.background = true;
     }
-    if (ends.length > 0) throw new IncompleteScript(`unexpected end of file (expecting "${ends.at(-1)}")`);
-    return '';
   }
 
-  private andOr(): void {
+  private andOr({ commands: [first, ...others], operators }: syntax.AndOr): void {
     const begin = this.code.length;
-    this.pipeline();
-    for (let next = this.peek(); next === '&&' || next === '||'; next = this.peek()) {
+    this.pipeline(first!);
+    for (const [at, command] of others.entries()) {
       this.markTested(begin);
-      const jump = this.jump(next === '&&' ? 'failure' : 'success');
-      this.continueLine();
-      this.pipeline();
+      const jump = this.jump(operators[at] === '&&' ? 'failure' : 'success');
+      this.pipeline(command);
       jump.to = this.code.length;
     }
   }
 
-  private pipeline(): void {
+  private pipeline(node: syntax.PipelineNode): void {
+    if (node.type !== 'Pipeline') return void this.command(node);
+    // On its own, `time` only says that nothing is measured.
+    if (node.prefixes.some(({ type }) => type === 'Time')) this.emit(simpleCommand([literal('time')]));
     const begin = this.code.length;
-    const isNegated = this.accept('!');
-    let command = this.command();
-    while (command && this.peek() === '|') {
-      this.continueLine();
-      if (this.accept('&')) command.redirections.push({ operator: '2>&', target: literal('1') });
-      Object.assign(command, { toPipe: true, tested: true });
-      command = this.command();
-      if (command) command.fromPipe = true;
+    for (const [at, each] of node.commands.entries()) {
+      const command = this.command(each);
+      const operator = node.operators[at];
+      if (!command) continue;
+      if (at > 0) command.fromPipe = true;
+      if (operator === '|&') command.redirections.push({ operator: '2>&', target: literal('1') });
+      if (operator) Object.assign(command, { toPipe: true, tested: true });
     }
-    if (!isNegated) return;
+    if (node.prefixes.filter(({ type }) => type === 'Negation').length % 2 === 0) return;
     this.markTested(begin);
     this.code.push({ op: 'negate' });
   }
 
-  /** Skips an operator that needs a command after it, and any line breaks. */
-  private continueLine(): void {
-    this.at++;
-    this.skipLineBreaks();
-    if (this.at >= this.tokens.length) throw new IncompleteScript('unexpected end of file');
+  private command(node: syntax.CommandNode): Command | null {
+    if (node.type === 'Command') return this.simple(node);
+    if (node.type === 'Coproc') return this.emit(simpleCommand([unsimulated('coproc')]));
+    if (node.type === 'Function') {
+      const { name, body } = node;
+      const code = this.nested(() => (body.type === 'CompoundList' ? this.list(body) : this.command(body)));
+      this.code.push({ op: 'define', name: name.value, code });
+      return null;
+    }
+    const command = this.compound(node.type === 'Redirected' ? node.command : node);
+    if (node.type === 'Redirected') command.redirections = node.redirects.map((one) => this.redirection(one));
+    return this.emit(command);
   }
 
-  private command(): Command | null {
-    const first = this.peek();
-    if (first === 'function' || (this.wordAt(this.at) && this.peek(1) === '(' && this.peek(2) === ')'))
-      return this.definition();
-    if (this.accept('(')) return this.group('subshell', () => this.list([')']));
-    if (this.accept('{')) return this.group('block', () => this.list(['}']));
-    if (this.accept('if')) return this.group('block', () => this.condition());
-    if (this.accept('case')) return this.group('block', () => this.cases());
-    if (this.accept('while') || this.accept('until')) return this.group('loop', () => this.loop(first === 'while'));
-    if (this.accept('for')) return this.forLoop();
-    return first === '[[' ? this.doubleBrackets() : this.simple();
+  private compound(node: syntax.CompoundCommand): SimpleCommand | Group {
+    switch (node.type) {
+      case 'Subshell':
+        return this.group('subshell', () => this.list(node.body));
+      case 'BraceGroup':
+        return this.group('block', () => this.list(node.body));
+      case 'If':
+        return this.group('block', () => this.condition(node));
+      case 'Case':
+        return this.group('block', () => this.cases(node));
+      case 'While':
+        return this.group('loop', () => this.loop(node));
+      case 'For': {
+        const words = node.wordlist?.map((word) => this.words.word(word)) ?? [parameter('@', true)];
+        return this.forLoop(node.name.value, words, node.body);
+      }
+      case 'ArithmeticFor':
+        return this.forLoop('_', [unsimulated('the loop for ((...))')], node.body);
+      case 'Select':
+        return this.forLoop('_', [unsimulated('select')], node.body);
+      case 'TestCommand':
+        return simpleCommand([literal('[['), ...this.testWords(node.expression)]);
+      case 'ArithmeticCommand':
+        return simpleCommand([literal('let'), this.words.arithmetic(node.body, true)]);
+    }
   }
 
   private nested(compile: () => unknown): Instruction[] {
@@ -178,164 +233,109 @@ class Compiler {
   }
 
   private group(kind: Group['kind'], compile: () => unknown): Group {
-    const group: Group = { op: 'group', kind, code: this.nested(compile), redirections: [] };
-    while (this.redirection(group));
-    this.code.push(group);
-    return group;
+    return { op: 'group', kind, code: this.nested(compile), redirections: [] };
   }
 
-  private definition(): null {
-    this.accept('function');
-    const name = this.peek();
-    this.at++;
-    if (this.accept('(')) this.accept(')');
-    this.skipLineBreaks();
-    this.code.push({ op: 'define', name, code: this.nested(() => this.command()) });
-    return null;
-  }
-
-  private condition(): void {
+  private condition(node: syntax.If): void {
     const ends: Jump[] = [];
-    let next = 'elif';
-    while (next === 'elif') {
-      const otherwise = this.test('then', 'failure');
-      next = this.list(['elif', 'else', 'fi']);
+    for (const branch of [node, ...node.elif]) {
+      const otherwise = this.test(branch.clause, 'failure');
+      this.list(branch.then);
       ends.push(this.jump('always'));
       otherwise.to = this.code.length;
     }
-    if (next === 'else') this.list(['fi']);
+    if (node.else) this.list(node.else);
     for (const end of ends) end.to = this.code.length;
   }
 
-  private loop(isWhile: boolean): void {
-    const out = this.test('do', isWhile ? 'failure' : 'success');
-    this.list(['done']);
+  private loop({ kind, clause, body }: syntax.While): void {
+    const out = this.test(clause, kind === 'while' ? 'failure' : 'success');
+    this.list(body);
     this.jump('always');
     out.to = this.code.length;
   }
 
-  /** Compiles a condition up to `end`, and returns the jump that skips the body. */
-  private test(end: string, on: Jump['on']): Jump {
+  /** Compiles a condition, and returns the jump that skips the body. */
+  private test(clause: syntax.CompoundList, on: Jump['on']): Jump {
     const begin = this.code.length;
-    this.list([end]);
+    this.list(clause);
     this.markTested(begin);
     return Object.assign(this.jump(on), { isCondition: true });
   }
 
-  private forLoop(): Group {
-    const name = this.peek();
-    this.at++;
-    const all: Word = [{ kind: 'parameter', name: '@', operator: '', operand: [], quoted: true }];
-    const words = this.accept('in') ? [] : [all];
-    while (this.peek() !== 'do' && this.wordAt(this.at)) words.push(this.takeWord());
+  private forLoop(name: string, words: Word[], body: syntax.CompoundList): Group {
     const group = this.group('loop', () => {
-      this.list(['do']);
       this.code.push({ op: 'next', name });
-      this.list(['done']);
+      this.list(body);
       this.jump('always');
     });
-    return Object.assign(group, { words });
+    return { ...group, words };
   }
 
-  private cases(): void {
-    const subject = this.takeWord();
+  private cases({ word, items }: syntax.Case): void {
+    const subject = this.words.word(word);
     const ends: Jump[] = [];
-    this.list(['in']);
-    for (this.skipLineBreaks(); !this.accept('esac'); this.skipLineBreaks()) {
-      this.accept('(');
-      const patterns = [this.takeWord()];
-      while (this.accept('|')) patterns.push(this.takeWord());
-      this.accept(')');
+    let fallingThrough: Jump[] = [];
+    for (const { pattern, body, terminator } of items) {
+      const patterns = pattern.map((one) => this.words.word(one));
       const match: Instruction = { op: 'match', subject, patterns, to: 0 };
       this.code.push(match);
-      if (this.list([';;', 'esac']) === 'esac') this.at--;
-      ends.push(this.jump('always'));
+      for (const jump of fallingThrough) jump.to = this.code.length;
+      this.list(body);
+      fallingThrough = terminator === ';&' ? [this.jump('always')] : [];
+      if (terminator !== ';&' && terminator !== ';;&') ends.push(this.jump('always'));
       match.to = this.code.length;
     }
-    for (const end of ends) end.to = this.code.length;
+    for (const end of [...ends, ...fallingThrough]) end.to = this.code.length;
   }
 
   /** `[[ A && B ]]` becomes `test A -a B`, with every word quoted. */
-  private doubleBrackets(): SimpleCommand {
-    const words = [literal('[[')];
-    for (this.at++; !this.accept(']]'); ) {
-      if (this.at >= this.tokens.length) throw new IncompleteScript('unexpected end of file (expecting "]]")');
-      const token = this.tokens[this.at]!;
-      const before = plainText(this.wordAt(this.at - 1));
-      if (before === '=~') words.push(this.regularExpression());
-      else if (token.kind === 'word')
-        words.push(this.takeWord().map((part) => operandPart(part, /^(==?|!=)$/.test(before))));
-      else if (this.accept('&&') || this.accept('||')) words.push(literal(token.text === '&&' ? '-a' : '-o'));
-      else if (!this.accept('\n')) words.push(this.takeOperator());
+  private testWords(node: syntax.TestExpression): Word[] {
+    const operand = (word: syntax.Word, isPattern = false): Word =>
+      this.words.word(word).map((part) => operandPart(part, isPattern));
+    switch (node.type) {
+      case 'TestUnary':
+        return [literal(node.operator), operand(node.operand)];
+      case 'TestBinary':
+        return [operand(node.left), literal(node.operator), operand(node.right, /^(==?|!=)$/.test(node.operator))];
+      case 'TestLogical': {
+        const operator = literal(node.operator === '&&' ? '-a' : '-o');
+        return node.operands.flatMap((each) => [operator, ...this.testWords(each)]).slice(1);
+      }
+      case 'TestNot':
+        return [...node.negations.map(() => literal('!')), ...this.testWords(node.operand)];
+      case 'TestGroup':
+        return [literal('('), ...this.testWords(node.expression), literal(')')];
     }
-    const command: SimpleCommand = { op: 'run', assignments: [], words, redirections: [] };
+  }
+
+  private simple({ name, prefix, suffix, pos, end }: syntax.Command): Command {
+    // The parser takes `!(COMMAND)` for one of bash's extended patterns, which no shell has by default.
+    if (name?.text.startsWith('!(') && name.pos === pos) {
+      const code = compile(`! ${this.source.slice(pos + 1, end)}`, this.isLenient);
+      return this.emit({ op: 'group', kind: 'block', code, redirections: [] });
+    }
+    const command = simpleCommand([]);
+    for (const node of [...prefix, ...(name ? [name] : []), ...suffix]) {
+      if (node.type === 'Word') command.words.push(this.words.word(node));
+      else if (node.type !== 'Assignment') command.redirections.push(this.redirection(node));
+      else if (command.words.length === 0) command.assignments.push({ name: node.name, value: this.words.value(node) });
+      // The argument of a command such as `export` is not split into fields.
+      else command.words.push(quotedWord([...literal(`${node.name}=`), ...this.words.value(node)]));
+    }
+    return this.emit(command);
+  }
+
+  private redirection(node: syntax.Redirection): Redirection {
+    const { descriptor: from } = node;
+    const descriptor = !from ? '' : from.type === 'FileDescriptor' ? from.value : `{${from.name}}`;
+    const target = node.type === 'HereDoc' ? this.words.hereDocument(node) : this.words.word(node.target);
+    return { operator: `${descriptor}${node.operator}`, target };
+  }
+
+  private emit(command: SimpleCommand | Group): Command {
     this.code.push(command);
     return command;
-  }
-
-  /** The parentheses and bars in the operand of `=~` are not the shell's. */
-  private regularExpression(): Word {
-    const word: Word = [];
-    while (this.at < this.tokens.length && !/^(\]\]|&&|\|\|)$/.test(this.peek()))
-      word.push(...(this.wordAt(this.at) ? this.takeWord() : this.takeOperator()));
-    return word.map((part) => ({ ...part, quoted: true }));
-  }
-
-  private takeOperator(): Word {
-    const text = this.peek();
-    this.at++;
-    return literal(text);
-  }
-
-  private simple(): SimpleCommand | null {
-    const command: SimpleCommand = { op: 'run', assignments: [], words: [], redirections: [] };
-    const begin = this.at;
-    for (;;) {
-      if (this.redirection(command)) continue;
-      if (!this.wordAt(this.at)) break;
-      const word = this.takeWord();
-      const assignment = assignmentOf(word);
-      const declares = /^(export|local|readonly|declare)$/.test(plainText(command.words[0] ?? null));
-      if (assignment && command.words.length === 0) command.assignments.push(assignment);
-      else command.words.push(assignment && declares ? word.map((part) => ({ ...part, quoted: true })) : word);
-    }
-    if (this.at === begin) return null;
-    this.code.push(command);
-    return command;
-  }
-
-  private redirection(command: Command): boolean {
-    const token = this.tokens[this.at];
-    if (token?.kind !== 'operator' || !/[<>]/.test(token.text)) return false;
-    this.at++;
-    const target = this.takeWord();
-    if (token.body) this.substitutions(token.body);
-    command.redirections.push({ operator: token.text, target: token.body ?? target });
-    return true;
-  }
-
-  /** Consumes a word, and emits its command substitutions so that they run before the command that it belongs to. */
-  private takeWord(): Word {
-    const word = this.wordAt(this.at);
-    if (word) this.at++;
-    this.substitutions(word ?? []);
-    return word ?? [];
-  }
-
-  /** Simplified: the substitution in `${NAME:-$(COMMAND)}` runs even if its output is not needed. */
-  private substitutions(word: Word): void {
-    for (const part of word) {
-      if (part.kind === 'parameter') this.substitutions(part.operand);
-      if (part.kind === 'arithmetic') this.substitutions(part.expression);
-      if (part.kind !== 'command') continue;
-      this.code.push({
-        op: 'group',
-        kind: 'subshell',
-        code: compileScript(part.text),
-        redirections: [],
-        slot: part.slot,
-      });
-    }
   }
 
   private markTested(begin: number): void {
@@ -347,35 +347,6 @@ class Compiler {
     this.code.push(jump);
     return jump;
   }
-
-  private skipLineBreaks(): void {
-    while (this.accept('\n'));
-  }
-
-  private accept(text: string): boolean {
-    const isNext = this.peek() === text;
-    if (isNext) this.at++;
-    return isNext;
-  }
-
-  /** Returns the text of an upcoming operator or unquoted word. */
-  private peek(ahead = 0): string {
-    const token = this.tokens[this.at + ahead];
-    return token?.kind === 'operator' ? token.text : plainText(token?.word ?? null);
-  }
-
-  private wordAt(index: number): Word | null {
-    const token = this.tokens[index];
-    return token?.kind === 'word' ? token.word : null;
-  }
-}
-
-function assignmentOf([first, ...rest]: Word): SimpleCommand['assignments'][number] | null {
-  if (first?.kind !== 'text' || first.quoted) return null;
-  const [, name, plus, text = ''] = /^([A-Za-z_]\w*)(\+?)=(.*)$/s.exec(first.text) ?? [];
-  if (name === undefined) return null;
-  const before: Word = plus ? [{ kind: 'parameter', name, operator: '-', operand: [], quoted: true }] : [];
-  return { name, value: [...before, { ...first, text }, ...rest] };
 }
 
 /** Quotes part of a word in `[[ ]]`. In a pattern, text that was quoted already matches only itself. */

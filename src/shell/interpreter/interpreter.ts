@@ -26,7 +26,7 @@ import type { ShellState } from './shell-state.ts';
 import { runSimple } from './simple-command.ts';
 import { runSubshell } from './subshell.ts';
 import { openProcess, startProcess, substitute } from './substitution.ts';
-import { parseShell } from './syntax.ts';
+import { parseShell } from '../../lib/shell/syntax.ts';
 import { testScope } from './test-scope.ts';
 import { runTrap } from './traps.ts';
 
