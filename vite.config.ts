@@ -21,27 +21,31 @@ import { firstSnapshot, pageLoading } from './src/tooling/site/page-loading.mjs'
 
 /** `SWARMSCOPE_LANGUAGE=de`: the page in German, in a folder of its own below the English one. */
 const language = translations.find((name) => name === process.env.SWARMSCOPE_LANGUAGE);
-const translate = (): Plugin[] => [language ? inLanguage(language, import.meta.dirname) : englishMacros];
+/** The plugins that every bundle of the sources needs. */
+const sourcePlugins = (): Plugin[] => [language ? inLanguage(language, import.meta.dirname) : englishMacros, jqBinary];
 
 /** Groups the code for the first paint into two chunks instead of thirty: the imports of `boot.ts`, which runs at once, and the rest. */
 const initialChunks = [chunkOf('first', 'src/ui/app/boot.ts'), { name: 'page', tags: ['$initial'] }];
 
 /** Makes one chunk each of the engine and the shell. A worker cannot preload, so it would find their parts only one after the other. */
-const workerChunks = [chunkOf('engine', 'src/worker/worker-session.ts'),
+const workerChunks = [
+  chunkOf('engine', 'src/worker/worker-session.ts'),
   // The hosts' shell and the images' programs both need this, but neither should wait for the other.
-  chunkOf('shell-parser', 'src/lib/shell/syntax.ts'), chunkOf('commands', 'src/worker/commands.ts')];
+  chunkOf('shell-parser', 'src/lib/shell/syntax.ts'),
+  chunkOf('commands', 'src/worker/commands.ts'),
+];
 
 /** `npm run build:single`: everything in one page, which also works from a disk. */
 const isSingle = process.env.SWARMSCOPE_SINGLE === '1';
 
 const notices = createNotices([...STYLE_PACKAGES, JQ_PACKAGE]);
-const workerPlugins = (): Plugin[] => [...translate(), jqBinary, notices.collect];
+const workerPlugins = (): Plugin[] => [...sourcePlugins(), notices.collect];
 
 const single = {
   define: { 'import.meta.env.SWARMSCOPE_SINGLE': 'true' },
   plugins: [
-    ...translate(),
-    firstSnapshot(translate),
+    ...sourcePlugins(),
+    firstSnapshot(sourcePlugins),
     ariaLocales,
     inlineWorker,
     inlinePassages(language ?? 'en'),
@@ -69,14 +73,12 @@ const codeParts = createCodeParts();
 
 const folder = {
   plugins: [
-    ...translate(),
-    // The development server transforms the worker's code with these plugins.
-    jqBinary,
-    firstSnapshot(translate),
+    ...sourcePlugins(),
+    firstSnapshot(sourcePlugins),
     ariaLocales,
     react(),
     tailwindcss(),
-    pageLoading(translate, minify, codeParts.of),
+    pageLoading(sourcePlugins, minify, codeParts.of),
     linkPreview(process.env.SWARMSCOPE_SITE),
     notices.collect,
     noticesFile(notices.text),

@@ -64,6 +64,7 @@ test('the single-file build works from disk', async ({ swarm }) => {
   await terminal.enter('docker service create -q -d --name api nginx:1.26');
   await swarm.advance(5);
   expect((await swarm.snapshot()).tasks.filter(({ state }) => state === 'running').length).toBe(1);
+  expect((await swarm.run('node1', 'docker service inspect api | jq -r .[0].Spec.Name')).screen).toContain('api');
   await page.getByRole('tab', { name: /Raft/ }).click();
   await page.getByRole('button', { name: 'Search', exact: true }).click();
   await page.getByRole('combobox').fill('mtls');

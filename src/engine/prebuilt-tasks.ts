@@ -98,8 +98,7 @@ function originalOf(task: Task, machine: Machine): Original | null {
     container.config.mounts.length === 0 &&
     container.processes.every(({ program }) => machine.runtime.library.programNamed(program.name).isIdle);
   const idle = isIdle ? new StateHistory().take(container.processes, 1).blueprint : null;
-  const { library, images } = machine.runtime;
-  const main = library.mainProcess(container.config, images.ofContainer(container)!);
+  const main = machine.runtime.mainProcessOf(running, machine.runtime.images.ofContainer(running)!);
   return { task, machine, container, sandbox: machine.network.ofTask(task.id)!, main, idle };
 }
 

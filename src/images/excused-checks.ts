@@ -2,12 +2,18 @@
 
 import type { Container } from '../engine/runtime/container.ts';
 import { saysAbsent } from '../lib/says-absent.ts';
+import type { EarlierRules } from '../protocol/earlier-rules.ts';
 import { runsStandIn } from './launch.ts';
 
 /** A command, a query or an array was skipped, so the rest of the check lacks the output that it looks for. */
 const SKIPPED = /^swarmscope: (the (SQL statement|Redis command|structure of an array) |.* is assumed to succeed)/m;
-/** A pipe, a command substitution, a process search or TLS. */
-const NEEDS_REAL_SERVER = /[^|]\|[^|]|\$\(|`|https:\/\/(localhost|127\.)|\b(pgrep|pidof)\b|\/dev\/tcp\//;
+/** The check has failed by itself, before it met the server. */
+const NEVER_ASKED = /^OCI runtime exec failed|^sh: syntax error|URL rejected|bad port/m;
+/** A pipe or a command substitution. */
+const EXAMINES_OUTPUT = /[^|]\|[^|]|\$\(|`/;
+const USES_SHELL = /^CMD-SHELL |\b(ba|a|da)?sh( -\w+)* -\w*c /;
+/** TLS, a process search or bash's sockets. */
+const NEEDS_REAL_SERVER = /https:\/\/(localhost|127\.)|\b(pgrep|pidof)\b|\/dev\/tcp\//;
 const FILE_TEST = /(?<!! )(?:\btest|\[) +-[defrsS] +["']?([^\s"';]+)/;
 const MISSING_FILE = /([^\s':]+)'?: No such file or directory/;
 
@@ -16,11 +22,14 @@ const MISSING_FILE = /([^\s':]+)'?: No such file or directory/;
  * text of a response or a file that it writes. Any container passes a check of which a part was skipped. A check whose
  * tool is missing still fails.
  */
-export function excusesCheck(container: Container): boolean {
+export function excusesCheck(container: Container, earlier: EarlierRules): boolean {
   const { config, listening, probing } = container;
   if (SKIPPED.test(probing?.output ?? '')) return true;
   if (listening.length === 0 || !runsStandIn(container) || probing?.output.includes('not found')) return false;
   const test = config.health?.test.join(' ') ?? '';
+  const isLenient = earlier.includes('lenientPrograms');
+  if (!isLenient && NEVER_ASKED.test(probing?.output ?? '')) return false;
+  if (EXAMINES_OUTPUT.test(test) && (isLenient || USES_SHELL.test(test))) return true;
   return NEEDS_REAL_SERVER.test(test) || looksForOwnFile(container, test);
 }
 

@@ -24,12 +24,9 @@ import { busyboxHttpd } from './busybox/httpd.ts';
 import { notingPermissions } from './busybox/permission-note.ts';
 import {
   baseName,
-  imageLists,
   installsTools,
   isOneShot,
   LANGUAGE_PACKAGES,
-  lacksTool,
-  mayBeInstalled,
   mayBeInstalledServer,
   recordPackages,
 } from './catalogue/image-tools.ts';
@@ -43,8 +40,8 @@ import { OWN_PAGE, standIn } from './servers/stand-in.ts';
 interface Catalogue {
   /** Returns the modelled program that a command line starts, or null. */
   serverFor(image: Image, words: readonly string[]): { program: Program; argv: readonly string[] } | null;
-  /** Returns true if the image may contain an executable that the simulator does not know. */
-  mayContain(image: Image, path: string): boolean;
+  /** Returns true if a program of this name is taken to exist although it was not found. */
+  assumes?(context: ProgramContext, name: string): boolean;
   /** Returns true if a command line that is not simulated may be a server. */
   isServer(image: Image, words: readonly string[]): boolean;
 }
@@ -133,8 +130,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
   /** Runs the first that applies: a modelled server, the user's own page, a stand-in in the background, or nothing. */
   const start = (context: ProgramContext, launcher: Launches, launch: Launch): LaunchResult => {
     const { image } = context;
-    if (!image) return 'not found';
-    const modelled = catalogue.serverFor(image, launch.words);
+    const modelled = image && catalogue.serverFor(image, launch.words);
     if (modelled) {
       const mode = launch.isBackground || daemonizes(modelled.program, modelled.argv) ? 'background' : 'foreground';
       startServer(context, launcher, modelled.program, { ...launch, words: modelled.argv }, mode);
@@ -142,8 +138,6 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     }
     const [path = ''] = launch.words;
     const name = baseName(path);
-    const isPresent = imageLists(image, name) || mayBeInstalled(context, name) || isScriptFile(context, path);
-    if (!isPresent && !catalogue.mayContain(image, path)) return 'not found';
     const asLaunched = derived(context, { config: { ...context.config, env: launch.env } });
     const ownPage = isMain && !launcher.server && programNamed(OWN_PAGE);
     if (ownPage && ownPage.accepts!(asLaunched, launch.words)) {
@@ -173,10 +167,10 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
   const shellContext = (context: ProgramContext, launcher: Launches): ProgramContext =>
     derived(context, {
       launcher: {
-        admits(path) {
+        admits(path, isFound) {
           launcher.skipped = null;
           launcher.missedFile = false;
-          return !lacksTool(context, path);
+          return isFound || catalogue.assumes?.(context, baseName(path)) === true;
         },
         start: (launch) => start(context, launcher, launch),
       },

@@ -8,6 +8,7 @@ import type { Program } from '../engine/runtime/program.ts';
 import { memoryDemandOf, memoryHog } from './busybox/memory-hog.ts';
 import { lacksAccount } from './catalogue/accounts.ts';
 import { isUsersOwn } from './catalogue/example-images.ts';
+import { findProgram } from './catalogue/find-program.ts';
 import { filesOfImage } from './catalogue/image-files.ts';
 import { imageLacks } from './catalogue/image-tools.ts';
 import { memoryNeedOf } from './catalogue/memory-need.ts';
@@ -38,8 +39,11 @@ export const imageLibrary: ImageLibrary = {
   lacksTool: imageLacks,
   unreplicatedData,
   programNamed,
-  mainProcess(config, image) {
-    const usual = programFor(image, config.entrypoint, config.command, config.mounts);
+  mainProcess(place) {
+    const { config, image } = place;
+    const usual = programFor(image, config.entrypoint, config.command, config.mounts, (word) =>
+      findProgram(place, word),
+    );
     const main = withDefinedBehaviour(usual, config, image);
     return memoryDemandOf(main.argv) ? { ...main, program: memoryHog as Program } : main;
   },

@@ -5,12 +5,13 @@
 
 import type { ContainerMount, Image } from '../engine/runtime/container.ts';
 import { copiedCommand } from '../engine/runtime/copied-command.ts';
+import type { MainProcess } from '../engine/runtime/image-library.ts';
 import type { Program } from '../engine/runtime/program.ts';
 import { runcFailed } from '../engine/runtime/validate-config.ts';
-import { saysAbsent } from '../lib/says-absent.ts';
 import { busyboxHttpd, isBusyboxHttpd } from './busybox/httpd.ts';
 import { isWaitForIt } from './busybox/wait-for-it.ts';
-import { baseName, imageLacks, imageLists } from './catalogue/image-tools.ts';
+import { type FoundProgram, findProgram, refusalOf } from './catalogue/find-program.ts';
+import { baseName, imageLacks, mayContain } from './catalogue/image-tools.ts';
 import { isPlainServer, metadataOfImage, originOf, programOfExecutable } from './catalogue/metadata.ts';
 import { isBlog, isHitCounter } from './examples/recognition.ts';
 import { MAIN_SHELL } from './launch.ts';
@@ -20,7 +21,7 @@ import { fileServer, isFileServer } from './servers/file-server.ts';
 import { standIn } from './servers/stand-in.ts';
 
 /** The lookups of a shell that starts a server. */
-export const launches = { serverFor, mayContain, isServer };
+export const launches = { serverFor, isServer };
 
 const mainShell = (): Program => programNamed(MAIN_SHELL);
 
@@ -39,14 +40,15 @@ const TOOLS = /^(sh|bash|ash|dash|sleep|tail|ping|echo|true|false|cat|curl|wget)
 
 /**
  * Returns the program for a container of `image` with this entry point and command (empty: the image's own). The first
- * rule that applies wins. `missing` is the runtime's error if the image lacks the executable.
+ * rule that applies wins. `find` looks for a program in the container, or by default in the image alone.
  */
 export function programFor(
   image: Image,
   entrypoint: readonly string[],
   command: readonly string[],
   mounts: readonly Pick<ContainerMount, 'target'>[] = [],
-): { program: Program; argv: string[]; missing: string | null } {
+  find = (word: string): FoundProgram => findProgram({ image, config: { env: [], mounts: [] }, earlier: [] }, word),
+): MainProcess {
   const keepsEntrypoint = entrypoint.length === 0;
   const argv = [
     ...(keepsEntrypoint ? image.entrypoint : entrypoint),
@@ -54,56 +56,59 @@ export function programFor(
   ];
   // A script that is mounted over the image's entry point is the user's own, so the shell runs it.
   const isWrapperMounted = mounts.some(({ target }) => WRAPPERS.test(target) && `/${target}`.endsWith(`/${argv[0]}`));
-  if (isWrapperMounted || isBusyboxHttpd(image, argv)) return { program: mainShell(), argv, missing: null };
+  if (isWrapperMounted) return { program: mainShell(), argv };
   unwrap(argv, image);
   // nginx's entry point tries to execute a leading flag, and fails.
   if (keepsEntrypoint && argv[0]?.startsWith('-') && image.command[0] === 'nginx')
-    return { program: mainShell(), argv: ['sh', '-c', EXEC_FAILS, image.entrypoint[0] ?? '', argv[0]], missing: null };
+    return { program: mainShell(), argv: ['sh', '-c', EXEC_FAILS, image.entrypoint[0] ?? '', argv[0]] };
   // A leading flag is meant for an unknown entry point, so the stand-in runs, even if the flag ends in a tool's name.
   if (argv[0]?.startsWith('-') && !image.history && mayContain(image, argv[0]))
-    return { program: standIn as Program, argv, missing: null };
-  const name = baseName(argv[0] ?? '');
+    return { program: standIn as Program, argv };
+  const [word = ''] = argv;
+  const name = baseName(word);
   const isDefault = keepsEntrypoint && command.length === 0;
-  if (!isDefault && argv.length > 0 && imageLacks(image, name))
-    return { program: mainShell(), argv, missing: missingText(argv[0]!) };
+  // An image's default program exists, unless its build has named something that is none.
+  const found = argv.length === 0 || (isDefault && !image.history) ? null : find(word);
+  if (found?.kind === 'none' && (!isDefault || found.why === 'no-name')) {
+    // The words may be the arguments of an entry point that is not known.
+    if (keepsEntrypoint && found.why === 'no-name' && image.entrypoint.length === 0 && !metadataOfImage(image))
+      return { program: standIn as Program, argv };
+    if (keepsEntrypoint && command.length > 0 && image.command[0] === 'nginx' && !imageLacks(image, name))
+      return { program: mainShell(), argv: ['sh', '-c', EXEC_FAILS, image.entrypoint[0] ?? '', word] };
+    const { text, status } = refusalOf(word, found);
+    return { program: mainShell(), argv, refusal: { text: runcFailed(text), status } };
+  }
+  if (isBusyboxHttpd(image, argv)) return { program: mainShell(), argv };
   const proxy = proxyFor(image, argv);
-  if (proxy) return { program: programNamed(proxy.name), argv: proxy.argv, missing: null };
+  if (proxy) return { program: programNamed(proxy.name), argv: proxy.argv };
   // The entry point would only run the command, so that decides. The registry's takes `serve` or a config file itself.
   if (keepsEntrypoint && command.length > 0 && hasDispatcher(image))
     return metadataOfImage(image)?.program === 'registry' && /^serve$|\.ya?ml$/.test(command[0]!)
-      ? { program: programNamed('registry'), argv, missing: null }
-      : programFor(image, command, [], mounts);
-  if (isFileServer(argv)) return { program: fileServer as Program, argv, missing: null };
+      ? { program: programNamed('registry'), argv }
+      : programFor(image, command, [], mounts, find);
+  if (isFileServer(argv)) return { program: fileServer as Program, argv };
   const app = isDefault || startsOwnServer(image, argv) ? appOf(image) : undefined;
   const isInterpreter = INTERPRETERS.test(name) && mayInterpret(image);
   // An interpreter without a script, such as a bare `python3`, serves nothing.
   if (isInterpreter && !image.history && argv.slice(1).every((word) => word.startsWith('-')))
-    return { program: mainShell(), argv: inPlaceOfInterpreter(argv), missing: null };
+    return { program: mainShell(), argv: inPlaceOfInterpreter(argv) };
   // A locally built image is taken to be the user's own server.
   const isOwnServer = keepsEntrypoint && command.length === 0 && image.history && !TOOLS.test(name);
-  if (isBlog(image, argv)) return { program: programNamed('blog'), argv, missing: null };
-  if (isHitCounter(image, argv)) return { program: programNamed('hit-counter'), argv, missing: null };
-  if (isWaitForIt(argv[0] ?? '') && hasFile(image, argv[0]!))
-    return { program: programNamed('wait-for-it'), argv, missing: null };
+  if (isBlog(image, argv)) return { program: programNamed('blog'), argv };
+  if (isHitCounter(image, argv)) return { program: programNamed('hit-counter'), argv };
+  if (isWaitForIt(argv[0] ?? '') && hasFile(image, argv[0]!)) return { program: programNamed('wait-for-it'), argv };
   const copied = app ? null : copiedCommand(image, argv[0] ?? '');
-  if (copied?.isShellScript)
-    return { program: mainShell(), argv: ['sh', copied.path, ...argv.slice(1)], missing: null };
+  if (copied?.isShellScript) return { program: mainShell(), argv: ['sh', copied.path, ...argv.slice(1)] };
   // In order: the image's modelled app, a catalogue server, a modelled executable in any image, and whatever else may
   // be a server. Without any, the shell runs the command.
+  const isUnknownServer = (): boolean =>
+    argv.length > 0 && mayContain(image, word) && (found?.kind === 'unknown' || !isExecutable(word));
   const server =
     app ??
     (keepsEntrypoint && isServing(image, command) ? standIn : undefined) ??
-    programIfNamed(programOfExecutable(argv[0] ?? '')) ??
-    (isOwnServer || isInterpreter || copied || DAEMONS.test(name) || isUnknownServer(image, argv)
-      ? standIn
-      : undefined);
-  const program = (server ?? mainShell()) as Program;
-  // An image's default executable always exists, even if it is not simulated.
-  const executableExists =
-    server !== undefined || isDefault || argv.length === 0 || isExecutable(argv[0]!) || imageLists(image, name);
-  if (!executableExists && keepsEntrypoint && image.command[0] === 'nginx')
-    return { program, argv: ['sh', '-c', EXEC_FAILS, image.entrypoint[0] ?? '', argv[0]!], missing: null };
-  return { program, argv, missing: executableExists ? null : missingText(argv[0]!) };
+    programIfNamed(programOfExecutable(word)) ??
+    (isOwnServer || isInterpreter || copied || DAEMONS.test(name) || isUnknownServer() ? standIn : undefined);
+  return { program: (server ?? mainShell()) as Program, argv };
 }
 
 /** Simplified: a shell takes the place of an interpreter's prompt. An option that prints something, such as `-v`, gets a note. */
@@ -137,40 +142,20 @@ function startsOwnServer({ command }: Image, argv: readonly string[]): boolean {
 /** Returns the modelled server that a shell's command starts. Null if only the shell or the stand-in would run it. */
 function serverFor(image: Image, words: readonly string[]): { program: Program; argv: readonly string[] } | null {
   if (isBusyboxHttpd(image, words)) return { program: busyboxHttpd as Program, argv: words };
-  const { program, argv, missing } = programFor(image, words, []);
-  return missing !== null || program.name === MAIN_SHELL || program === standIn ? null : { program, argv };
-}
-
-/**
- * Returns true if the image may have an executable that the simulator does not list: it is not in the catalogue, it is
- * a server without a simulated program, or its build had a `RUN` step.
- */
-function mayContain(image: Image, path: string): boolean {
-  if (saysAbsent(path)) return false;
-  const isInstalledByBuild = image.history?.some(({ createdBy }) =>
-    /^RUN\b|^(\|\d.*)?\/bin\/sh -c (?!#\(nop\))/.test(createdBy),
-  );
-  return !metadataOfImage(image) || isPlainServer(originOf(image).repository) || Boolean(isInstalledByBuild);
+  // A server that was installed later lacks the files that its program needs.
+  if (imageLacks(image, baseName(words[0] ?? ''))) return null;
+  // The shell has found the program already.
+  const { program, argv } = programFor(image, words, [], [], (name) => ({ kind: 'tool', name, isCertain: true }));
+  return program.name === MAIN_SHELL || program === standIn ? null : { program, argv };
 }
 
 function isServer(image: Image, [path = '']: readonly string[]): boolean {
   return mayContain(image, path) || INTERPRETERS.test(baseName(path)) || DAEMONS.test(baseName(path));
 }
 
-/** Returns true for arguments, or a command that the shell does not have, in an image that may understand them. */
-function isUnknownServer(image: Image, [path]: readonly string[]): boolean {
-  return path !== undefined && !isExecutable(path) && mayContain(image, path);
-}
-
 /** Returns true if a file of this name was copied into the image. */
 function hasFile(image: Image, path: string): boolean {
   return Object.keys(image.files ?? {}).some((file) => file.endsWith(`/${baseName(path)}`));
-}
-
-/** Returns the runtime's error for a missing executable. Source: runc's `libcontainer`, as relayed by containerd. */
-function missingText(path: string): string {
-  const why = path.includes('/') ? `stat ${path}: no such file or directory` : 'executable file not found in $PATH';
-  return runcFailed(`unable to start container process: exec: "${path}": ${why}`);
 }
 
 /** Returns the program that the catalogue names for the image's origin, unless a build has replaced its command. */

@@ -27,6 +27,10 @@ const ENDED_IN = {
   endlessJoins: 13,
   /** Every stop signal cut a server's requests, and `ab -k` in a container connected anew for each request. */
   briefConnections: 14,
+  /** A container's shell skipped a misplaced word or operator, and ran nothing of a script that ended too early. */
+  lenientScripts: 15,
+  /** A container found a program by the last part of its path, an exec ran builtins, and every tag had all tools. */
+  lenientPrograms: 15,
 } as const;
 
 export type EarlierRule = keyof typeof ENDED_IN;

@@ -3,8 +3,8 @@
  * an xterm. Input typed during a command waits until the command reads it, or until the next prompt.
  */
 
-import type { CancelSignal } from '../protocol/api.ts';
 import { parseShell } from '../lib/shell/syntax.ts';
+import type { CancelSignal } from '../protocol/api.ts';
 import { type Completions, commonPrefix, completeLine, displayNames, writeWord } from './line-editor/completion.ts';
 import { type Expanded, expandHistory } from './line-editor/history-expansion.ts';
 import { type Key, KeyDecoder } from './line-editor/keys.ts';

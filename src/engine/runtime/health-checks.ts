@@ -95,7 +95,11 @@ export class HealthChecks {
   /** Records the result of a check. */
   probed(container: Container, code: number): void {
     const exitCode =
-      code > 0 && this.owner.library.excusesCheck(container) && !failingProbe(container, this.kernel.now) ? 0 : code;
+      code > 0 &&
+      this.owner.library.excusesCheck(container, this.kernel.earlier) &&
+      !failingProbe(container, this.kernel.now)
+        ? 0
+        : code;
     if (container.state === 'paused') return this.scheduleNext(container);
     if (container.state !== 'running' || !container.config.health) return;
     const execID = container.probing?.execID ?? '';

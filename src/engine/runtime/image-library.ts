@@ -12,7 +12,7 @@ import type { ExampleName, StartRequest } from '../../protocol/start.ts';
 import type { Service } from '../store/objects.ts';
 import type { Container, ContainerConfig, Image, ProcessState } from './container.ts';
 import type { FileNode } from './container-files.ts';
-import type { Program, RecordCounts, ServerRecords } from './program.ts';
+import type { Program, ProgramContext, RecordCounts, ServerRecords } from './program.ts';
 import type { ImageReference } from './registry.ts';
 import type { ServiceFacts, Wiring } from './wiring.ts';
 
@@ -29,8 +29,8 @@ export interface PublishedPlatforms {
 export interface MainProcess {
   readonly program: Program;
   readonly argv: readonly string[];
-  /** The runtime's error if the image lacks the executable. */
-  readonly missing: string | null;
+  /** The runtime's error if the program cannot start, and the container's exit code. */
+  readonly refusal?: { readonly text: string; readonly status: number };
 }
 
 export interface ImageLibrary {
@@ -57,7 +57,7 @@ export interface ImageLibrary {
 
   /** Looks up a program by the name stored in a process's state. */
   programNamed(name: string): Program;
-  mainProcess(config: ContainerConfig, image: Image): MainProcess;
+  mainProcess(container: Pick<ProgramContext, 'config' | 'files' | 'earlier'> & { image: Image }): MainProcess;
   /** Returns the program that runs beside the main process and whose exit ends the container, or null. */
   companion(config: ContainerConfig): Program | null;
   /** Runs the command of an exec or a health check. */
@@ -79,7 +79,7 @@ export interface ImageLibrary {
   /** Lists the addresses that the container's proxy is configured to forward to. */
   upstreamsOf(container: Container): Upstream[] | undefined;
   /** Returns true if the health check that has just failed could only pass with the image's real software. */
-  excusesCheck(container: Container): boolean;
+  excusesCheck(container: Container, earlier: ProgramContext['earlier']): boolean;
   /** Counts the user's data in the files of a volume. */
   dataIn(files: readonly (readonly [path: string, file: FileNode])[]): VolumeContents;
   /** Counts the data of the container's server. */

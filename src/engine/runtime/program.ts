@@ -96,8 +96,8 @@ export interface ProgramContext {
   signalMain(signal: string): void;
   /** Given to the shell by the program that hosts it. Without it, the shell has all of its own commands and no others. */
   readonly launcher?: {
-    /** Called before each command. Returns false if the container lacks this executable. */
-    admits(path: string): boolean;
+    /** Called before each command, with whether its program was found. Returns false if the command is to fail. */
+    admits(path: string, isFound: boolean): boolean;
     /** Starts a command that the shell does not implement. */
     start(launch: Launch): LaunchResult;
   };
@@ -111,7 +111,7 @@ export interface Launch {
 }
 
 /** After `foreground`, the shell waits for the timer `SERVER_EXITED`. `skipped` counts as success. */
-export type LaunchResult = 'foreground' | 'background' | 'skipped' | 'not found';
+export type LaunchResult = 'foreground' | 'background' | 'skipped';
 
 /** The kind of the shell's timer that reports a server's exit. The exit code follows it. */
 export const SERVER_EXITED = 'server-exited/';

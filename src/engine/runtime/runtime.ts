@@ -36,7 +36,6 @@ import {
 import { cannotRemove, NETWORKING_FAILED } from './container-errors.ts';
 import { ContainerFiles, type FileTree, fileNode, type MountedFile, type MountedTrees } from './container-files.ts';
 import { finishLines, logText } from './container-log.ts';
-import { searchPath } from './copied-command.ts';
 import { CPU_TIMER, Cpu, type CpuState, initialCpu } from './cpu.ts';
 import { costOf } from './cpu-cost.ts';
 import { exitEvidence } from './exit-evidence.ts';
@@ -314,9 +313,8 @@ export class Runtime {
       this.mounts.prepare(container, () => this.imageTree(container)) ??
       validateStart(this.library, container.config, image);
     if (problem !== null) return this.failToRun(container, problem, 128, token);
-    const { program, argv, missing } = this.library.mainProcess(container.config, image);
-    if (missing !== null && !this.hasExecutableFile(container, argv[0] ?? ''))
-      return this.failToRun(container, missing, 127, token);
+    const { program, argv, refusal } = this.mainProcessOf(container, image);
+    if (refusal) return this.failToRun(container, refusal.text, refusal.status, token);
     container.state = 'running';
     container.pid = this.state.nextPid++;
     if (container.taskId !== null && container.startedAt !== null) container.isRerun = true;
@@ -400,17 +398,9 @@ export class Runtime {
     return false;
   }
 
-  /**
-   * Returns true if the command is a script that is mounted into the container, such as a config with mode 0555.
-   * Simplified: host files have no modes, so every bind-mounted file is executable.
-   */
-  private hasExecutableFile(container: Container, command: string): boolean {
-    const files = this.filesOf(container);
-    const { env, mounts } = container.config;
-    const paths = command.includes('/') ? [command] : searchPath(env).map((folder) => `${folder}/${command}`);
-    const isFromHost = (path: string): boolean =>
-      mounts.some(({ type, target }) => type === 'bind' && `${files.realPath(path)}/`.startsWith(`${target}/`));
-    return paths.some((path) => files.read(path) !== null && (isFromHost(path) || files.stat(path)!.mode & 0o111));
+  mainProcessOf(container: Container, image: Image): MainProcess {
+    const { config } = container;
+    return this.library.mainProcess({ config, image, files: this.filesOf(container), earlier: this.kernel.earlier });
   }
 
   /** Fails a start whose program cannot run. The container stays in its created state. */

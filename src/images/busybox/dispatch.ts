@@ -3,6 +3,7 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { clientNamed } from '../../lib/clients/catalogue.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
+import { findProgram, type NoProgram } from '../catalogue/find-program.ts';
 import { baseName } from '../catalogue/image-tools.ts';
 import { bad, noteIgnored, type Output, skipped } from './command.ts';
 import { isUnsimulatedFile } from './file-commands.ts';
@@ -12,7 +13,7 @@ import { awaitBackground, kill, sendToBackground, sleep, startTimeout } from './
 import { begin } from './script-client.ts';
 import { readLine, startReading, takeAllInput } from './script-input.ts';
 import { current, give, type ScriptState } from './script-state.ts';
-import { BUILTINS, type Call, isShell, scriptArguments, startShell, xargs } from './shell-builtins.ts';
+import { BUILTINS, type Call, isShell, OTHER_BUILTINS, scriptArguments, startShell, xargs } from './shell-builtins.ts';
 import { childContext, pushFrame } from './shell-state.ts';
 import { inputSource } from './shell-streams.ts';
 import { SMALL_COMMANDS } from './small-commands.ts';
@@ -21,7 +22,6 @@ import { awaitFiles, startFollowing } from './tail-follow.ts';
 /** Runs a function, builtin, script or executable. */
 export function dispatch(call: Call, state: ScriptState, path: string): number | 'wait' {
   const { args, streams } = call;
-  const name = baseName(path);
   const body = ownValue(state.scope.functions, path);
   const builtin = ownValue(BUILTINS, path);
   if (body) {
@@ -30,10 +30,13 @@ export function dispatch(call: Call, state: ScriptState, path: string): number |
     state.scope.parameters = [parameters[0]!, ...args];
   } else builtin?.(call);
   if (body || builtin) return 0;
-  if (name === 'read') return readLine(call, state);
+  if (path === 'read') return readLine(call, state);
   const context = childContext(call.context, state);
-  if (context.launcher?.admits(path) === false) return give(context, state, notFound(state, path));
-  const scriptFile = path.includes('/') || !isExecutable(path) ? scriptArguments(context, path) : null;
+  const found = OTHER_BUILTINS.includes(path) ? null : findProgram(context, path);
+  const isAdmitted = context.launcher?.admits(path, found?.kind !== 'none') ?? true;
+  if (found?.kind === 'none' && !isAdmitted) return give(context, state, cannotRun(path, found.why));
+  const name = found?.kind === 'file' || found?.kind === 'unknown' ? '' : baseName(path);
+  const scriptFile = found?.kind === 'file' ? scriptArguments(context, found.path) : null;
   const source = inputSource(state, streams);
   let stdin = source?.input ?? '';
   const isBackground = current(state).background === true;
@@ -94,8 +97,8 @@ const READS_NO_FILES = /^(:|echo|printf|basename|dirname|expr|tr|df|true|false)$
 /** Runs a command that the shell does not implement, such as the image's server. */
 function launch(context: ProgramContext, state: ScriptState, words: readonly string[]): number | 'wait' {
   const isBackground = Boolean(current(state).background);
-  const result = context.launcher?.start({ words, env: context.config.env, isBackground }) ?? 'not found';
-  if (result === 'not found') give(context, state, notFound(state, words[0]!));
+  if (!context.launcher) return give(context, state, cannotRun(words[0]!, 'absent'));
+  const result = context.launcher.start({ words, env: context.config.env, isBackground });
   if (result === 'background' && isBackground) sendToBackground(context, state, 'wait');
   return result === 'foreground' ? 'wait' : 0;
 }
@@ -111,21 +114,16 @@ function takeMemory(
   return give(context, state, parent ? { code: 1, out: '', err: STRESS_FAILURE } : killed);
 }
 
-function notFound(state: ScriptState, path: string): Output {
-  if (!state.direct || state.frames.length > 1) return { code: 127, out: '', err: `sh: ${path}: not found\n` };
-  return bad(
-    `OCI runtime exec failed: exec failed: unable to start container process: exec: "${path}": executable file not found in $PATH`,
-    127,
-  );
+function cannotRun(path: string, why: NoProgram['why']): Output {
+  const isDenied = why === 'denied' || why === 'directory';
+  return bad(`sh: ${path}: ${isDenied ? 'Permission denied' : 'not found'}`, isDenied ? 126 : 127);
 }
 
-/** Executables that the shell runs itself. Shell builtins such as `:` are not files, so they are not listed. */
+/** Executables that the shell runs itself. */
 const SPECIAL = new Set('sleep watch kill sh bash ash dash time nohup nice timeout xargs'.split(' '));
-const SHELL_ONLY = new Set([':', '[[', 'cd', 'exit', 'read', 'wait', 'exec']);
 
-/** Returns true if an executable of this name exists. */
+/** Returns true if the shell implements the tool of this name. */
 export function isExecutable(path: string): boolean {
   const name = baseName(path);
-  if (SHELL_ONLY.has(name)) return false;
   return SPECIAL.has(name) || Object.hasOwn(SMALL_COMMANDS, name) || clientNamed(name) !== undefined;
 }

@@ -52,7 +52,7 @@ export interface ScriptState extends ShellState, ZeroStream {
 /** `['sh', '-c', TEXT]` is a script; anything else is one command. */
 export function initialState(context: ProgramContext, argv: readonly string[]): ScriptState {
   const [name = '', ...args] = argv;
-  const startsShell = isShell(name) && context.launcher?.admits(name) !== false;
+  const startsShell = isShell(name);
   const { options, operands } = shellOptions(context, optionsOfShell(name), startsShell ? args : []);
   const [text = '', ...parameters] = operands;
   const isInline = options.includes('c');

@@ -12,6 +12,7 @@
 import { callResultOf, lookUpResultOf } from '../../engine/runtime/client-calls.ts';
 import { type Program, type ProgramContext, SERVER_EXITED } from '../../engine/runtime/program.ts';
 import type { IncomingRequest } from '../../engine/runtime/sockets.ts';
+import { findProgram, refusalOf } from '../catalogue/find-program.ts';
 import { distributionOf } from '../catalogue/image-files.ts';
 import { derived } from '../servers/derived-context.ts';
 import { listenerAt, receivedText, sendReply, stopListening } from './netcat-listener.ts';
@@ -21,6 +22,7 @@ import { abandonCommand } from './script-exits.ts';
 import { INPUT } from './script-input.ts';
 import { prompt, run, serve } from './script-runner.ts';
 import { initialState, type ScriptState, WAKE, wakeAfter } from './script-state.ts';
+import { BUILTINS } from './shell-builtins.ts';
 import { childContext, popFrame, topFrame } from './shell-state.ts';
 import { writeTo } from './shell-streams.ts';
 import { FOLLOW, follow } from './tail-follow.ts';
@@ -30,8 +32,15 @@ export const script: Program<ScriptState> = {
   name: 'script',
   start(context, argv) {
     const state = initialState(context, argv);
+    const [word = ''] = argv;
+    const found = findProgram(context, word);
+    if (found.kind === 'none' && isRefused(context, word)) {
+      const { text, status } = refusalOf(word, found);
+      context.log('stderr', `OCI runtime exec failed: exec failed: ${text}`);
+      context.exit(status);
+    }
     // An interactive shell without stdin will never get a command.
-    if (!state.interactive || state.input) run(context, state);
+    else if (!state.interactive || state.input) run(context, state);
     return state;
   },
   input(context, state, text) {
@@ -84,6 +93,12 @@ export const script: Program<ScriptState> = {
     return true;
   },
 };
+
+/** A build admits any program. Under an earlier rule, an exec could start the shell's own commands. */
+function isRefused({ launcher, earlier }: ProgramContext, word: string): boolean {
+  const isBuiltin = Object.hasOwn(BUILTINS, word) || /^(:|\[\[|command|exec|exit|read|return|wait)$/.test(word);
+  return launcher?.admits(word, false) === false && !(isBuiltin && earlier.includes('lenientPrograms'));
+}
 
 /** Handles Ctrl-C. */
 function interrupt(context: ProgramContext, state: ScriptState): void {

@@ -6,7 +6,7 @@ import { ownValue } from '../../lib/go-template/own-value.ts';
 import { takeFlags } from '../../lib/shell/flags.ts';
 import { type OptionSpec, type ParsedOptions, parseOptions } from '../../lib/text/getopt.ts';
 import { quoteForReading } from '../../lib/text/quoting.ts';
-import { pathOfTool } from '../catalogue/image-tools.ts';
+import { pathOfTool } from '../catalogue/find-program.ts';
 import { noteIgnored } from './command.ts';
 import { readError, readFile } from './file-commands.ts';
 import { calculate, separators } from './shell-expansion.ts';
@@ -157,7 +157,9 @@ function cd(call: Call): void {
 }
 
 /** The builtins that the table above lacks. */
-const OTHER_BUILTINS = ': [ command echo exec exit false kill printf pwd read return test true wait'.split(' ');
+export const OTHER_BUILTINS = ': [ [[ command echo exec exit false kill printf pwd read return test true wait'.split(
+  ' ',
+);
 
 /** Implements `type` and `command -v`. */
 export function describeCommands(call: Call, names: readonly string[], isVerbose: boolean): void {
@@ -165,7 +167,7 @@ export function describeCommands(call: Call, names: readonly string[], isVerbose
   for (const name of names) {
     const isBuiltin = Object.hasOwn(BUILTINS, name) || OTHER_BUILTINS.includes(name);
     const kind = Object.hasOwn(state.scope.functions, name) ? 'a function' : isBuiltin ? 'a shell builtin' : null;
-    const path = kind ? name : pathOfTool(context, name, variableOf(context, state, 'PATH') ?? '');
+    const path = kind ? name : pathOfTool(childContext(context, state), name);
     if (path === null) state.status = 127;
     if (isVerbose) print(call, path === null ? `${name}: not found\n` : `${name} is ${kind ?? path}\n`);
     else if (path !== null) print(call, `${path}\n`);
@@ -292,15 +294,10 @@ export function startShell(call: Call, name: string, stdin: string): void {
   };
 }
 
-/** Returns the arguments for `sh` that run the shell script at this path or on `$PATH`. Null if there is none. */
-export function scriptArguments(context: ProgramContext, path: string): string[] | null {
-  const folders = (variablesOf(context).get('PATH') ?? '').split(':');
-  for (const file of path.includes('/') ? [path] : folders.map((folder) => `${folder}/${path}`)) {
-    const text = context.files.read(file);
-    if (text === null) continue;
-    const shebang = /^#!\s*\S*?(?:env\s+)?\b(?:ba|a|da)?sh\b[ \t]*(-[a-z]+)?/.exec(text);
-    const options = [...(shebang?.[0].includes('bash') ? ['-B'] : []), ...(shebang?.[1] ? [shebang[1]] : [])];
-    if (shebang || !text.startsWith('#!')) return [...options, file];
-  }
-  return null;
+/** Returns the arguments for `sh` that run this file. Null if it is no shell script. */
+export function scriptArguments({ files }: ProgramContext, path: string): string[] | null {
+  const text = files.read(path) ?? '';
+  const shebang = /^#!\s*\S*?(?:env\s+)?\b(?:ba|a|da)?sh\b[ \t]*(-[a-z]+)?/.exec(text);
+  const options = [...(shebang?.[0].includes('bash') ? ['-B'] : []), ...(shebang?.[1] ? [shebang[1]] : [])];
+  return shebang || !text.startsWith('#!') ? [...options, path] : null;
 }

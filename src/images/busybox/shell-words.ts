@@ -110,7 +110,14 @@ export class WordReader {
     if (!operation) return parameter(name, quoted, prefix ? 'length' : '');
     const { operator } = operation;
     const withOperands = (first: syntax.Word, second?: syntax.Word): Word => [
-      { kind: 'parameter', name, operator, operand: this.word(first), ...(second && { second: this.word(second) }), quoted },
+      {
+        kind: 'parameter',
+        name,
+        operator,
+        operand: this.word(first),
+        ...(second && { second: this.word(second) }),
+        quoted,
+      },
     ];
     if (operation.type === 'Default') return parameter(name, quoted, operator, this.word(operation.operand, quoted));
     if (operation.type === 'Remove') return withOperands(operation.operand);
@@ -124,7 +131,9 @@ export class WordReader {
 /** Outside of quotes, a backslash quotes the next character. */
 function textParts({ text, value }: { text: string; value: string }, quoted: boolean): Word {
   if (quoted) return literal(value);
-  const pieces = text.split(/\\(.)/s).map((piece, at): WordPart => ({ kind: 'text', text: piece, quoted: at % 2 === 1 }));
+  const pieces = text
+    .split(/\\(.)/s)
+    .map((piece, at): WordPart => ({ kind: 'text', text: piece, quoted: at % 2 === 1 }));
   return joined(pieces.filter((part) => part.kind === 'text' && part.text !== (part.quoted ? '\n' : '')));
 }
 

@@ -15,7 +15,7 @@ import { saysAbsent } from '../../lib/says-absent.ts';
 import { formatAddress, parseSubnet } from '../../lib/subnets.ts';
 import { formatDate, ISO_FORMATS } from '../../lib/text/date-format.ts';
 import type { ParsedOptions } from '../../lib/text/getopt.ts';
-import { pathOfTool } from '../catalogue/image-tools.ts';
+import { pathOfTool } from '../catalogue/find-program.ts';
 import { serverTraces } from '../catalogue/server-traces.ts';
 import { unixMs } from '../servers/http-server.ts';
 import { bad, type Command, declared, good, type Output, privileged, skipped } from './command.ts';
@@ -83,7 +83,7 @@ export const SMALL_COMMANDS: Readonly<Record<string, Command>> = {
   htpasswd: ({ files }, args, stdin) =>
     htpasswd(args, stdin, { read: (path) => files.read(path), write: (path, text) => files.write(path, text).ok }),
   which: declared({ short: '', operands: 1 }, (context, { operands }) =>
-    answers(operands.map((name) => pathOfTool(context, name, variablesOf(context).get('PATH')))),
+    answers(operands.map((name) => pathOfTool(context, name))),
   ),
   // Simplified: `ps` and `top` show only the main process, and `ps` one worker of a web server.
   ps: declared({ short: 'Aaefuwx', unsimulated: '-o= -p= -C=' }, (context) => {

@@ -3,7 +3,7 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { posixPattern } from '../../lib/regex/compile.ts';
 import { globPattern } from '../../lib/regex/glob.ts';
 import { isOrdered } from '../../lib/shell/comparison.ts';
-import { pathOfTool } from '../catalogue/image-tools.ts';
+import { pathOfTool } from '../catalogue/find-program.ts';
 import { bad, type Command, good, skipped } from './command.ts';
 import { nodeOf } from './file-commands.ts';
 

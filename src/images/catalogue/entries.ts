@@ -10,8 +10,7 @@
  * All other entries are unverified: a language model wrote them from memory. So are `finishesOn` and `keepAlive`, except for nginx.
  *
  * Simplified: no entry has a working directory or a health check. Every postgres tag has its volume at
- * `/var/lib/postgresql/data`, where the real one is `/var/lib/postgresql` from version 18. Every mariadb tag has the `mysql*`
- * commands, and every mongo tag both `mongo` and `mongosh`. The `fpm` tags of wordpress and drupal are stand-ins.
+ * `/var/lib/postgresql/data`, where the real one is `/var/lib/postgresql` from version 18. The `fpm` tags of wordpress and drupal are stand-ins.
  */
 
 /** The base image, which decides its basic tools. `scratch` has no shell. */
@@ -779,4 +778,12 @@ export const TAG_VARIANTS: readonly (readonly [string, RegExp, Partial<Catalogue
   ['php', /fpm/, { ...PHP_FPM, run: 'docker-php-entrypoint | php-fpm' }],
   ['rabbitmq', /management/, { ports: '4369 5671 5672 15671 15672 15691 15692 25672' }],
   ['registry', /^2\b/, { run: '/entrypoint.sh | /etc/docker/registry/config.yml' }],
+];
+
+/** Tools of an entry that some of its versions lack: the repository, a pattern for the tag, and the tools. */
+export const TOOLS_ABSENT_FROM_TAGS: readonly (readonly [string, RegExp, string])[] = [
+  ['mariadb', /^(1[1-9]|[2-9]\d|latest|lts|noble)\b/, 'mysql mysqladmin mysqldump mysqld'],
+  ['mariadb', /^(5|10\.[0-3])\b/, 'mariadb mariadb-admin mariadb-dump'],
+  ['mongo', /^([6-9]|\d\d|latest|jammy|noble)\b/, 'mongo'],
+  ['mongo', /^[1-4]\b/, 'mongosh'],
 ];

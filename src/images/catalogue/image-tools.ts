@@ -10,8 +10,8 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { isKnownPackage, PACKAGE_TOOLS } from '../../lib/clients/packages.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import { saysAbsent } from '../../lib/says-absent.ts';
-import type { ImageBase } from './entries.ts';
-import { catalogueTools, metadataOfImage, originOf } from './metadata.ts';
+import { type ImageBase, TOOLS_ABSENT_FROM_TAGS } from './entries.ts';
+import { catalogueTools, isPlainServer, metadataOfImage, originOf } from './metadata.ts';
 
 const BUSYBOX =
   'ash wget ping nc nslookup ip ifconfig route netstat traceroute ps top watch pgrep free vi crond crontab';
@@ -43,16 +43,12 @@ const COMMON: ReadonlySet<string> = new Set(
 
 /** Further tools that are not simulated, by a tool that only their kind of image has. Other images may have them too. */
 const FURTHER: Readonly<Record<string, readonly string[]>> = {
-  ash: `addgroup adduser arp arping bc brctl busybox bzip2 cal dc deluser dos2unix fdisk fuser halt hexdump ipcalc killall
-  less lsof ping6 pkill poweroff pstree reboot strings sysctl tree unzip uptime usleep whois xxd`.split(/\s+/),
+  ash: `addgroup adduser arp arping bc brctl busybox bzip2 cal dc deluser dos2unix fdisk fuser halt hexdump httpd ipcalc killall
+  less lsof ping6 pkill poweroff pstree reboot strings sysctl time tree unzip uptime usleep whois xxd`.split(/\s+/),
   apt: `apt-cache apt-mark base32 dpkg dpkg-query findmnt fmt getconf groupadd join ldd lsblk lscpu numfmt perl stdbuf tput
   useradd usermod whereis`.split(/\s+/),
   yum: 'groupadd rpm useradd usermod'.split(' '),
 };
-
-/** The commonest tools that Alpine keeps in `/bin`. */
-const BUSYBOX_BIN =
-  /^(b?ash|cat|chmod|chown|cp|date|echo|grep|hostname|ln|ls|mkdir|mv|ping|ps|rm|sed|sh|sleep|tar|touch)$/;
 
 /** Installed tools that do their work and exit. */
 const ONE_SHOT =
@@ -73,34 +69,52 @@ export function imageLacks(image: Image, name: string): boolean {
 export function imageLists(image: Image, name: string): boolean {
   const tools = toolsOf(image);
   if (tools === null || imageLacks(image, name)) return false;
-  return OPTIONAL.has(name) || COMMON.has(name) || tools.some((tool) => ownValue(FURTHER, tool)?.includes(name));
+  if (OPTIONAL.has(name) || COMMON.has(name) || tools.includes(name)) return true;
+  return tools.some((tool) => ownValue(FURTHER, tool)?.includes(name));
 }
 
 /** Returns true for a tool that is known to exit when its work is done. */
 export function isOneShot(name: string): boolean {
-  return COMMON.has(name) || ONE_SHOT.test(name) || Object.values(FURTHER).some((tools) => tools.includes(name));
+  const isFurther = name !== 'httpd' && Object.values(FURTHER).some((tools) => tools.includes(name));
+  return COMMON.has(name) || ONE_SHOT.test(name) || isFurther;
 }
 
-/** Returns where `which` finds an executable, or null if the container is known to lack it. */
-export function pathOfTool(context: ProgramContext, name: string, searchPath = ''): string | null {
-  const { image, files } = context;
-  const places = name.includes('/') ? [name] : searchPath.split(':').map((folder) => `${folder}/${name}`);
-  const file = places.find((place) => files.read(place) !== null);
-  if (file !== undefined || lacksTool(context, name) || saysAbsent(name)) return file ?? null;
-  const isUnknown = !image || !metadataOfImage(image) || image.history !== undefined;
-  if (!isUnknown && !imageLists(image, baseName(name)) && !mayBeInstalled(context, baseName(name))) return null;
-  const isInBin = image && imageLists(image, 'ash') && BUSYBOX_BIN.test(name);
-  return name.includes('/') ? name : `${isInBin ? '' : '/usr'}/bin/${name}`;
+/** Returns true for a tool that comes with a distribution, and not with an image's own software. */
+export function isBaseTool(name: string): boolean {
+  return COMMON.has(name) || Object.values(BASE_TOOLS).some((tools) => tools.includes(name));
 }
 
-/** Returns true if the executable is neither in the container's image nor was added since. */
-export function lacksTool(context: ProgramContext, path: string): boolean {
-  const name = baseName(path);
-  if (!context.image || !imageLacks(context.image, name)) return false;
-  const places = path.includes('/') ? [path] : [`/usr/local/bin/${name}`, `/usr/bin/${name}`];
+/**
+ * Returns true if the image may have an executable that the simulator does not list: it is not in the catalogue, it is
+ * a server without a simulated program, or its build had a `RUN` step or copied from another stage.
+ */
+export function mayContain(image: Image, path: string): boolean {
+  if (saysAbsent(path)) return false;
+  const isInstalledByBuild = image.history?.some(({ createdBy }) =>
+    /^RUN\b|^(\|\d.*)?\/bin\/sh -c (?!#\(nop\))|--from=/.test(createdBy),
+  );
+  return !metadataOfImage(image) || isPlainServer(originOf(image).repository) || Boolean(isInstalledByBuild);
+}
+
+/** A container's image, and its files if it exists. */
+type Contents = Pick<ProgramContext, 'image'> & Partial<Pick<ProgramContext, 'files'>>;
+
+/** Returns true if the tool is neither in the container's image nor was installed since. */
+export function lacksTool(contents: Contents, name: string): boolean {
+  if (!contents.image || !imageLacks(contents.image, name)) return false;
   // A tool that only the catalogue names may come with any package, as `node` does with `nodejs`.
-  const isAdded = (STANDARD.has(name) ? isInstalled : mayBeInstalled)(context, name);
-  return !isAdded && places.every((place) => context.files.read(place) === null);
+  return !(STANDARD.has(name) ? isInstalled : mayBeInstalled)(contents, name);
+}
+
+/** Returns true if other versions of the container's image have the tool, but this one does not. */
+export function isGoneFrom(contents: Contents, name: string): boolean {
+  const { image } = contents;
+  if (!image) return false;
+  const { repository, tag } = originOf(image);
+  const isAbsent = TOOLS_ABSENT_FROM_TAGS.some(
+    ([one, tags, tools]) => one === repository && tags.test(tag) && tools.split(' ').includes(name),
+  );
+  return isAbsent && !isAddedByBuild(image, name) && !isInstalled(contents, name);
 }
 
 /** The list of installed packages. It is a file, so that `docker commit` keeps it. */
@@ -137,14 +151,14 @@ export function mayBeInstalledServer(context: ProgramContext, words: readonly st
 }
 
 /** Returns true if an installed package other than `except` contains the tool, or is one whose tools the simulator does not know. */
-export function mayBeInstalled(context: ProgramContext, tool: string, except = ''): boolean {
-  const packages = (context.files.read(PACKAGES_FILE) ?? '').split('\n').filter(Boolean);
+export function mayBeInstalled(context: Contents, tool: string, except = ''): boolean {
+  const packages = (context.files?.read(PACKAGES_FILE) ?? '').split('\n').filter(Boolean);
   const isOpen = packages.some((name) => name !== except && !isKnownPackage(name) && !isOneShot(name));
   return isInstalled(context, tool) || (isOpen && !saysAbsent(tool));
 }
 
-function isInstalled({ files }: ProgramContext, tool: string): boolean {
-  return provides(files.read(PACKAGES_FILE) ?? '', tool);
+function isInstalled({ files }: Contents, tool: string): boolean {
+  return provides(files?.read(PACKAGES_FILE) ?? '', tool);
 }
 
 /** Returns true if the text names the tool or a package that contains it. */
@@ -174,6 +188,6 @@ function toolsOf(image: Image): string[] | null {
   return [
     ...BASE_TOOLS[isAlpine ? 'alpine' : metadata.base],
     ...metadata.tools.filter((tool) => !isSmall || !tool.endsWith('?')).map((tool) => tool.replace('?', '')),
-    ...[...metadata.entrypoint, ...metadata.command.slice(0, 1)].map(baseName),
+    ...[...metadata.entrypoint, ...metadata.command.slice(0, 1), ...metadata.executables].map(baseName),
   ];
 }

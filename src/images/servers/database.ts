@@ -15,6 +15,7 @@ import { MYSQL_SOCKET, mysqlError } from '../../lib/clients/mysql.ts';
 import { loginLine, type SqlAnswer } from '../../lib/clients/psql.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Micros } from '../../protocol/events.ts';
+import { isGoneFrom } from '../catalogue/image-tools.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
 import { foreignData, noteOptions } from './data-file.ts';
 import { type DatabaseImage, MYSQL, POSTGRES } from './database-images.ts';
@@ -236,7 +237,7 @@ function startScript(
   const { user, database } = kind.owner(context);
   const client =
     kind === MYSQL
-      ? `MYSQL_PWD="$MYSQL_ROOT_PASSWORD" mysql -D '${database}'`
+      ? `MYSQL_PWD="$MYSQL_ROOT_PASSWORD" ${isGoneFrom(context, 'mysql') ? 'mariadb' : 'mysql'} -D '${database}'`
       : `psql -v ON_ERROR_STOP=1 -U '${user}' -d '${database}'`;
   const isExecutable = ((context.files.stat(path)?.mode ?? 0) & 0o111) !== 0;
   const text = isExecutable ? 'sh "$0"' : `docker_process_sql() { ${client} "$@"; }; set -e; . "$0"`;

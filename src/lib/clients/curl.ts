@@ -24,7 +24,7 @@ import {
 import { type Cookie, cookiesFor, readJar, withSetCookie, writeJar } from './cookie-jar.ts';
 import { certificateLines, tlsError } from './curl-tls.ts';
 import { UNSIMULATED_OPTIONS } from './curl-unsimulated.ts';
-import { follow, parseUrl, statusText, type Url } from './http.ts';
+import { badPortOf, follow, parseUrl, statusText, type Url } from './http.ts';
 import {
   asksToClose,
   type ConnectionPool,
@@ -309,9 +309,11 @@ function nextUrl(io: ClientIo, state: CurlState): void {
     if (settings.jar !== null) save(io, settings.jar, writeJar(state.cookies ?? []));
     return exit(io, state, state.code);
   }
-  const url = parseUrl(text);
+  if (badPortOf(text) !== null)
+    return transferFailed(io, state, 3, 'URL rejected: Port number was not a decimal number between 0 and 65535');
+  const url = parseUrl(text.replace(/^file:\/\/\//, 'file://localhost/'));
   // Other protocols have no default port here.
-  if (!url || (url.port === 0 && /^https?$/.test(url.scheme)) || url.port > 65_535)
+  if (!url || (url.port === 0 && /^https?$/.test(url.scheme)))
     return transferFailed(io, state, 3, 'URL rejected: Malformed input to a URL function');
   if (OTHER_PROTOCOLS.test(url.scheme)) {
     io.write('stderr', `swarmscope: curl speaks only HTTP here, not ${url.scheme}. To test a port, use nc -zv.\n`);

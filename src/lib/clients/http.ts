@@ -14,10 +14,17 @@ export interface Url {
 
 const PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 };
 
-/** Returns null if the URL has no host. */
+/** Returns what stands in place of a URL's port, if that is no port. */
+export function badPortOf(text: string): string | null {
+  const port = /^[^:/?#[]*:([^/?#]+)/.exec(text.replace(/^[a-z][a-z0-9+.-]*:\/\//i, '').replace(/^[^@/]*@/, ''))?.[1];
+  return port === undefined || (/^\d+$/.test(port) && Number(port) <= 65_535) ? null : port;
+}
+
+/** Returns null if the URL has no host, or a port that is no number. */
 export function parseUrl(text: string): Url | null {
   const match = /^(?:([a-z][a-z0-9+.-]*):\/\/)?(?:[^@/]*@)?([^:/?#]+)(?::(\d*))?([/?][^#]*)?(?:#.*)?$/i.exec(text);
-  if (!match) return null;
+  // Without its own group, a scheme has been read as the host.
+  if (!match || (match[1] === undefined && match[3] === '' && match[4]?.startsWith('//'))) return null;
   const scheme = (match[1] ?? 'http').toLowerCase();
   const standard = PORTS[scheme] ?? 0;
   const port = match[3] ? Number(match[3]) : standard;

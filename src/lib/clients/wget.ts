@@ -18,7 +18,7 @@ import {
   noteIgnored,
   tcpCall,
 } from './client.ts';
-import { follow, parseUrl, statusText, type Url } from './http.ts';
+import { badPortOf, follow, parseUrl, statusText, type Url } from './http.ts';
 
 interface WgetState {
   url: Url;
@@ -78,6 +78,8 @@ export const wget: Client<WgetState> = {
     const [text] = options.operands;
     if (text === undefined) return exitWithError(io, 'wget: missing URL\nUsage: wget [OPTION]... [URL]...', 1);
     if (options.operands.length > 1) noteIgnored(io, 'a second URL of wget');
+    const port = badPortOf(text);
+    if (port !== null) return exitWithError(io, `wget: bad port '${port}'`, 1);
     const url = parseUrl(text);
     if (!url || url.scheme === '' || url.port === 0) return exitWithError(io, `wget: bad address '${text}'`, 1);
     const headers: Record<string, string> = {

@@ -10,8 +10,7 @@ export type SyntaxProblem = {
   message: string;
   /** The source up to here is whole lines that are valid by themselves. */
   intactUpTo: number;
-} & (
-  /** `closer` is the quote, bracket or reserved word that is missing, if any. */
+} /** `closer` is the quote, bracket or reserved word that is missing, if any. */ & (
   | { kind: 'incomplete'; closer: string }
   /** `token` stands at the index `at`. */
   | { kind: 'syntax'; token: string; at: number }
@@ -29,7 +28,8 @@ export function parseShell(source: string): Parsed {
   const isOpen = endsInOpenBackslash(source, errors);
   if (!first && !isOpen && !(source.includes('<<') && hasOpenHereDocument(script))) return { ok: true, script };
   const intactUpTo = intactLength(source, script, first?.pos ?? source.length);
-  if (!first || isOpen) return { ok: false, error: { kind: 'incomplete', message: END_OF_FILE, closer: '', intactUpTo } };
+  if (!first || isOpen)
+    return { ok: false, error: { kind: 'incomplete', message: END_OF_FILE, closer: '', intactUpTo } };
   const problem = wantsMore(first, errors, source) ? missingEnd(first, errors, source) : unexpected(source, first.pos);
   return { ok: false, error: { ...problem, intactUpTo } };
 }
@@ -81,7 +81,8 @@ function missingEnd(error: ParseError, errors: readonly ParseError[], source: st
 
 /** Bash names the unexpected token. */
 function unexpected(source: string, pos: number) {
-  const [whole = '\n', token = '\n'] = /^\s*(\n|;;|&&|\|\||<<|>>|[|&;()<>]|[^\s|&;()<>]+)/.exec(source.slice(pos)) ?? [];
+  const [whole = '\n', token = '\n'] =
+    /^\s*(\n|;;|&&|\|\||<<|>>|[|&;()<>]|[^\s|&;()<>]+)/.exec(source.slice(pos)) ?? [];
   const message = `syntax error near unexpected token \`${token === '\n' ? 'newline' : token}'`;
   return { kind: 'syntax' as const, token, at: pos + whole.length - token.length, message };
 }

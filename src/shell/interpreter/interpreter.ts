@@ -8,6 +8,7 @@
  */
 import type { AndOr, Assignment, CommandNode, ParsedScript, PipelineNode, Statement } from 'unbash';
 import { TooCostlyError } from '../../lib/regex/pattern.ts';
+import { parseShell } from '../../lib/shell/syntax.ts';
 import type { DeviceFiles } from '../os/device-files.ts';
 import { INTERRUPTED } from '../os/exit-status.ts';
 import type { HostContext, Program } from '../process.ts';
@@ -26,7 +27,6 @@ import type { ShellState } from './shell-state.ts';
 import { runSimple } from './simple-command.ts';
 import { runSubshell } from './subshell.ts';
 import { openProcess, startProcess, substitute } from './substitution.ts';
-import { parseShell } from '../../lib/shell/syntax.ts';
 import { testScope } from './test-scope.ts';
 import { runTrap } from './traps.ts';
 

@@ -38,6 +38,19 @@ test('connections that now last end as they did in earlier work, also after it i
   }
 });
 
+// In this sample of 1.3.0, five services run although each has a wrong program, script or health check.
+test('programs that cannot start ran in earlier work, and fail once it is continued', async () => {
+  const call = connect();
+  expect(await call({ call: 'open', moment: { file: sample('saved-v2/lenient-programs.json') } })).toMatchObject(EXACT);
+  const run = async (command: string) => (await call({ call: 'run', host: 'node1', command })).result.screen;
+  const replicas = "docker service ls --format '{{.Replicas}}' | sort -u";
+  expect((await run(replicas)).trim()).toBe('1/1');
+  await run('docker rm -f $(docker ps -q); sleep 40');
+  expect((await run(replicas)).trim()).toBe('0/1');
+  const { file } = await call({ call: 'share', lens: 'overview' });
+  expect(await connect()({ call: 'open', moment: { file } })).toMatchObject(EXACT);
+});
+
 test.each<[string, (call: Call) => Promise<unknown>]>([
   ['at its end', async () => {}],
   ['on a branch from its past', (call) => call({ call: 'look', target: { at: 10e6 } })],

@@ -33,8 +33,13 @@ export const words: FindingTextBuilder<'unhealthy'> = ({ figures }) => {
 function healthRemedy({ unreached: target, output }: FindingFigures['unhealthy']): string {
   if (!target && output.includes('exceeded timeout'))
     return t`Find out why the check is slow, or allow it more time with \`--health-timeout\`.`;
-  if (output.includes('"/bin/sh": executable file not found'))
+  if (output.includes('exec: "/bin/sh": '))
     return t`The image has no shell, which \`--health-cmd\` needs. Give the test as \`["CMD", …]\` in a stack file, or turn it off with \`--no-healthcheck\`.`;
+  const program = /exec: "([^"]*)/.exec(output)?.[1];
+  if (program?.includes(' '))
+    return t`\`CMD\` starts no shell, so it needs each word as an item of its own. For a whole command line, write \`CMD-SHELL\`.`;
+  if (program !== undefined)
+    return t`The image cannot run \`${program}\`. Use a program that it has, or install this one.`;
   return target
     ? t`First check that it can reach ${target}. If the check still fails after that, run its command in the container.`
     : t`Run the check's command in the container. If it is wrong, correct it with \`--health-cmd\`. If the program starts slowly, set \`--health-start-period\`.`;

@@ -1,12 +1,19 @@
 /** A terminal case: commands typed on a fresh cluster, with patterns that their output must match. */
 import { createSwarm, type Swarm } from '../../../node/library/index.ts';
 import type { FaultArguments, FaultKind } from '../../../protocol/faults.ts';
+import { captionOf } from '../../fixtures/ui/caption-reader.ts';
+
+interface Patterns {
+  expect?: string;
+  reject?: string;
+}
 
 export type CaseStep =
+  | { caption: Patterns }
   | { wait: number }
   | { import: string }
   | { fault: [FaultKind, ...FaultArguments<FaultKind>] }
-  | { on: string; run: string; exit?: number; expect?: string; reject?: string };
+  | ({ on: string; run: string; exit?: number } & Patterns);
 
 export interface TerminalCase {
   id: string;
@@ -44,6 +51,12 @@ export async function playStep(swarm: Swarm, step: CaseStep, print?: (text: stri
     await swarm.time.advance(step.wait);
     return null;
   }
+  if ('caption' in step) {
+    const caption = captionOf(await swarm.snapshot());
+    print?.(caption);
+    const [problem] = mismatches(step.caption, caption);
+    return problem ? `the caption ${problem}\n${caption}` : null;
+  }
   if ('import' in step)
     return swarm.importSwarm(step.import).then(
       () => null,
@@ -59,8 +72,14 @@ export async function playStep(swarm: Swarm, step: CaseStep, print?: (text: stri
   print?.(`${transcript}${exit === 0 ? '' : `\n[exit ${exit}]`}`);
   const problems = [
     step.exit !== undefined && exit !== step.exit && `exit ${exit}, not ${step.exit}`,
-    step.expect && !new RegExp(step.expect, 'ms').test(screen) && `lacks /${step.expect}/`,
-    step.reject && new RegExp(step.reject, 'ms').test(screen) && `has /${step.reject}/`,
+    ...mismatches(step, screen),
   ].filter(Boolean);
   return problems.length === 0 ? null : `${problems.join('; ')}\n${transcript}`;
+}
+
+function mismatches({ expect, reject }: Patterns, text: string): string[] {
+  return [
+    ...(expect && !new RegExp(expect, 'ms').test(text) ? [`lacks /${expect}/`] : []),
+    ...(reject && new RegExp(reject, 'ms').test(text) ? [`has /${reject}/`] : []),
+  ];
 }

@@ -9,8 +9,9 @@ import type { Start } from '../../../protocol/start.ts';
 /** The recorded `nginx` is busybox's httpd. Unlike the real one, it writes no files, so it runs on a read-only root. */
 const recordedImages: ImageLibrary = {
   ...imageLibrary,
-  mainProcess(config, image) {
-    const main = imageLibrary.mainProcess(config, image);
+  mainProcess(container) {
+    const { config } = container;
+    const main = imageLibrary.mainProcess(container);
     const isReadOnlyNginx = main.program.name === staticServer.name && config.carried?.ReadonlyRootfs === true;
     return isReadOnlyNginx ? { ...main, program: staticServer as Program } : main;
   },
