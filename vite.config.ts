@@ -58,7 +58,7 @@ const single = {
   build: {
     outDir: 'dist-single',
     copyPublicDir: false,
-    target: 'es2023',
+    target: 'es2024',
     assetsInlineLimit: Number.MAX_SAFE_INTEGER,
     cssCodeSplit: false,
     modulePreload: false as const,
@@ -92,7 +92,7 @@ const folder = {
   },
   build: {
     outDir: language ? `dist/${language}` : 'dist',
-    target: 'es2023',
+    target: 'es2024',
     // Fonts stay files: inlined they would block the first paint.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },

@@ -10,14 +10,9 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    strategy:
-      fail-fast: false
-      matrix:
-        # The oldest that is supported, the one that builds the releases and runs the watcher's image, and the newest.
-        node: ['20.19', '24', '26']
     # `.ci/run` installs Debian's browsers, which Ubuntu does not package.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g
     timeout-minutes: 45
     steps:
@@ -29,7 +24,7 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-results-${{ matrix.node }}
+          name: test-results
           path: test-results
 
   # What a newcomer runs, in a path with a space.
@@ -50,7 +45,7 @@ jobs:
           path: My Course
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm test
       - run: npm run -s check examples/shop.yml
       - run: npm pack

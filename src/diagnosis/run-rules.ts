@@ -1,6 +1,5 @@
 /** Runs all rules on a situation (a snapshot with its history), links each finding to its cause, and ranks them. */
 
-import { groupBy } from '../lib/group-by.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../protocol/finding.ts';
 import { hidesHosts } from './assessment/known.ts';
@@ -71,7 +70,7 @@ export function worstHarm(entries: readonly FindingEntry[], now: Micros): number
 export function rankFindings({ all }: FindingSet, now: Micros): FindingEntry[] {
   const isCounted = (entry: FindingEntry): boolean =>
     !isBetweenAttempts(entry, all) && (!isFindingEntry(entry.cause) || isCounted(entry.cause));
-  return [...groupBy(all, rootCauseOf)]
+  return [...Map.groupBy(all, rootCauseOf)]
     .map(([root, tree]) => ({
       root,
       tree,

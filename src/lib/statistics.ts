@@ -18,7 +18,7 @@ export function rankScore(first: readonly number[], second: readonly number[]): 
   const all = [...first, ...second].sort(ascending);
   const ranks = new Map<number, number>();
   let ties = 0;
-  for (let from = 0; from < all.length; ) {
+  for (let from = 0; from < all.length;) {
     const count = all.lastIndexOf(all[from]!) + 1 - from;
     ranks.set(all[from]!, from + (count + 1) / 2);
     ties += count ** 3 - count;

@@ -18,13 +18,13 @@ function ensureOn(version) {
   return spawnSync(process.execPath, ['--import', pretend, 'src/tooling/ensure.mjs'], { encoding: 'utf8' });
 }
 
-test.each(['18.20.8', '20.18.3', '21.7.3', '22.12.0'])('Node.js %s is told which version is needed', (version) => {
-  expect(ensureOn(version)).toMatchObject({ status: 2, stderr: expect.stringMatching(`20\\.19.*${version}`) });
+test.each(['20.20.2', '24.11.0', '25.2.1'])('Node.js %s is told which version is needed', (version) => {
+  expect(ensureOn(version)).toMatchObject({ status: 2, stderr: expect.stringMatching(`26 or later.*${version}`) });
 });
 
-test('the oldest version of each range in package.json is accepted', () => {
+test('the oldest version in package.json is accepted', () => {
   const versions = manifest.engines.node.match(/[\d.]+/g);
-  expect(versions.map((version) => ensureOn(version).status)).toEqual([0, 0, 0]);
+  expect(versions.map((version) => ensureOn(version).status)).toEqual([0]);
 });
 
 test("the workflows test the oldest Node.js, that of the watcher's image, and a newer one", () => {

@@ -1,4 +1,4 @@
-// Imports a TypeScript file of the project into Node.js: bundles it first, since Node.js 20 reads no TypeScript.
+// Imports a TypeScript file of the project into Node.js: bundles it first, since Node.js only strips types and expands no macros.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, rmSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';

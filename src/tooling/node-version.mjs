@@ -6,10 +6,9 @@
  */
 export function ensureNodeVersion() {
   const version = process.versions.node;
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  if (major > 22 || (major === 22 && minor >= 13) || (major === 20 && minor >= 19)) return;
+  if (Number.parseInt(version, 10) >= 26) return;
   console.error(
-    `Swarmscope needs Node.js 20.19+, 22.13+ or 24+, but this is ${version}. Get a newer one at https://nodejs.org/.`,
+    `Swarmscope needs Node.js 26 or later, but this is ${version}. Get a newer one at https://nodejs.org/.`,
   );
   // Status 1 of `check` would say that a stack has failed.
   process.exit(2);

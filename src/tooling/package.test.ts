@@ -195,7 +195,7 @@ test('the library has types', () => {
   ];
   writeFileSync(join(project, 'typed.mts'), lines.join('\n'));
   const tsc = join(root, 'node_modules/@typescript/native/bin/tsc');
-  const options = ['--ignoreConfig', '--noEmit', '--strict', '--module', 'nodenext', '--lib', 'es2023'];
+  const options = ['--ignoreConfig', '--noEmit', '--strict', '--module', 'nodenext', '--lib', 'es2024'];
   expect(node([tsc, ...options, 'typed.mts'])).toMatchObject({ status: 0, stdout: '' });
 });
 

@@ -1,6 +1,6 @@
 // @module-tag slow
 /** Damaged, malicious and huge files. The loader must return a result for any input and never throw. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { reference } from '../../testing/fixtures/cli/reference-stacks.ts';
 import { parsed, unparsable } from '../flags/flag.ts';

@@ -132,7 +132,7 @@ class CommandLineReader {
 
   /** Letters behind one dash: switches one after another, the last may take a value. */
   #shorts(letters: string): string | null {
-    for (let rest = letters; rest !== ''; ) {
+    for (let rest = letters; rest !== '';) {
       const letter = rest[0]!;
       const flag = this.#flags.find((candidate) => candidate.shorthand === letter);
       if (!flag) {

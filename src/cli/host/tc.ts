@@ -42,7 +42,7 @@ export const tc: Program = async (process) => {
 /** Parses `delay 100ms 20ms loss 5%`. A string result is the error. */
 function readQuality(words: readonly string[]): Quality | string {
   const quality = { ...USUAL };
-  for (let i = 0; i < words.length; ) {
+  for (let i = 0; i < words.length;) {
     const name = words[i++]!;
     const value = words[i++] ?? '';
     if (name === 'delay' || name === 'latency') {

@@ -32,7 +32,7 @@ interface Measure extends TabOptions {
 /** Finds the columns that begin in lines `from` to `to`, right of those already measured there. */
 function measure(lines: readonly string[][], widths: number[][], from: number, to: number, options: Measure): void {
   const column = widths[from]?.length ?? 0;
-  for (let line = from; line < to; ) {
+  for (let line = from; line < to;) {
     const end = columnEnd(lines, column, line, to);
     if (end === line) {
       line++;

@@ -19,12 +19,12 @@ export function translationsOf(catalog: CatalogType): Translations {
   const usable = Object.entries(catalog as CatalogType<{ flags?: string[] }>).filter(
     ([, { translation, obsolete, extra }]) => translation && !obsolete && !extra?.flags?.includes('fuzzy'),
   );
-  return new Map(usable.map(([id, { translation }]) => [id, translation]));
+  return new Map(usable.map(([id, { translation }]) => [id, translation!]));
 }
 
 /** A missing file is an empty catalogue. */
 export function readCatalog(filename: string): CatalogType {
-  const catalog = formatter().parse(contentOf(filename), { locale: null, sourceLocale: 'en', filename });
+  const catalog = formatter().parse(contentOf(filename), { locale: undefined, sourceLocale: 'en', filename });
   if (catalog instanceof Promise) throw new Error('the PO parser is expected to be synchronous');
   return catalog;
 }

@@ -76,7 +76,7 @@ function withTokenPlaceholders(command: string, host: string, world: World): str
 /** Pipes in what was typed at a prompt of the command, such as the lines of a shell in a container. */
 function withKeys(command: string, keys: string): string {
   let text = keys.replace(/\r\n?/g, '\n').replace(/\x1b\[[\d;]*[A-Za-z~]|[^\n]*\x03|\x04/g, '');
-  for (let longer = ''; longer !== text; ) [longer, text] = [text, text.replace(/[^\n\x7f]\x7f/, '')];
+  for (let longer = ''; longer !== text;) [longer, text] = [text, text.replace(/[^\n\x7f]\x7f/, '')];
   if (text === '') return command;
   const lines = text.replaceAll('\x7f', '').replace(/\n$/, '').split('\n').map(quoteForTrace);
   const withoutTerminal = command.replace(/ -(it|ti)(?= )/, ' -i').replace(/ (-i -t|-t -i)(?= )/, ' -i');

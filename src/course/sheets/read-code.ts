@@ -198,7 +198,7 @@ function readCommand(first: string, lines: readonly string[], at: number): strin
   const scanner = new CommandScanner();
   const whole: string[] = [];
   const hasContinuationPrompt = /^\s*>( |$)/.test(lines[at + 1] ?? '');
-  for (let line = first; ; ) {
+  for (let line = first; ;) {
     // Sheets explain a long command's options after the backslash, where a shell allows nothing.
     whole.push((scanner.isLiteral ? line : line.replace(/ \\\s+#.*/, ' \\')).trimEnd());
     const isRemark = whole.at(-2)?.endsWith('\\') && !scanner.isLiteral && /^\s*#/.test(line);

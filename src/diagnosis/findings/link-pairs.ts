@@ -1,7 +1,6 @@
 /** Reduces the faulty links, which have one row per direction, to one row per pair of hosts. */
 
 import { cached } from '../../lib/cached.ts';
-import { groupBy } from '../../lib/group-by.ts';
 import type { LinkView } from '../../protocol/snapshot.ts';
 import { pairKey, SLOW_FROM_MS } from '../facts/history/link-history.ts';
 
@@ -29,7 +28,7 @@ const worstFirst = (a: LinkView, b: LinkView): number =>
   longestDelay(b) - longestDelay(a);
 
 const onePerPair = (links: readonly LinkView[]): LinkView[] =>
-  [...groupBy(links, ({ from, to }) => pairKey(from, to)).values()].map(([first]) => first!);
+  [...Map.groupBy(links, ({ from, to }) => pairKey(from, to)).values()].map(([first]) => first!);
 
 const pairsCache = new WeakMap<readonly LinkView[], Pairs>();
 

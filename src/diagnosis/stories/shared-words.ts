@@ -1,7 +1,6 @@
 /** Types and phrases shared by the captions of all stories. A phase is the data for the text of one step. */
 
 import { t } from '@lingui/core/macro';
-import { groupBy } from '../../lib/group-by.ts';
 import type { StoryOutcome, StoryPhase, TaskHosts } from '../../protocol/story.ts';
 import { isNumbered } from '../../protocol/task-slot.ts';
 import { taskName } from '../words/names.ts';
@@ -22,7 +21,7 @@ export function taskList(
   { tasks, hosts = [] }: { tasks: readonly string[]; hosts?: TaskHosts },
   isFirst = false,
 ): string {
-  const groups = [...groupBy([...tasks.entries()], ([, task]) => task)];
+  const groups = [...Map.groupBy([...tasks.entries()], ([, task]) => task)];
   const names = groups.map(([service, entries]) => {
     if (isNumbered(service)) return service;
     const [count, nodes] = [entries.length, entries.flatMap(([index]) => hosts[index] || [])];

@@ -13,7 +13,7 @@ export async function walkCauses(
   log: readonly TraceEvent[] = [],
 ): Promise<TraceEvent[]> {
   const chain = [last];
-  for (let effect = last; effect.cause > 0 && chain.length < MAX_CHAIN_LENGTH; ) {
+  for (let effect = last; effect.cause > 0 && chain.length < MAX_CHAIN_LENGTH;) {
     const recorded = await find(effect.cause);
     // A cause precedes its effect; anything else would be a cycle.
     const cause =

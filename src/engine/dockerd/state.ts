@@ -5,7 +5,6 @@
 
 import type { ApiRequest } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
-import { extended } from '../kernel/extended.ts';
 import { hexId } from '../kernel/ids.ts';
 import type { Random } from '../kernel/random.ts';
 import type { LocalNetworkInfo } from '../network/local-bridges.ts';
@@ -134,16 +133,17 @@ export function newDockerdDisk(rng: Random, now: Micros): DockerdDisk {
   return {
     id,
     networks: [
-      extended(predefined, {
+      {
+        ...predefined,
         id: hexId(rng),
         name: 'bridge',
         driver: 'bridge',
         subnet: '172.17.0.0/16',
         gateway: '172.17.0.1',
         options: BRIDGE_OPTIONS,
-      }),
-      extended(predefined, { id: hexId(rng), name: 'host', driver: 'host', subnet: '', gateway: '', options: {} }),
-      extended(predefined, { id: hexId(rng), name: 'none', driver: 'null', subnet: '', gateway: '', options: {} }),
+      },
+      { ...predefined, id: hexId(rng), name: 'host', driver: 'host', subnet: '', gateway: '', options: {} },
+      { ...predefined, id: hexId(rng), name: 'none', driver: 'null', subnet: '', gateway: '', options: {} },
     ],
   };
 }

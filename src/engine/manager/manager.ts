@@ -426,7 +426,7 @@ function putAll(transaction: Transaction, objects: readonly StoreObject[]): void
 /** Runs of events with the same cause. */
 function byCause(events: readonly StoreEvent[]): (readonly StoreEvent[])[] {
   const groups: (readonly StoreEvent[])[] = [];
-  for (let from = 0; from < events.length; ) {
+  for (let from = 0; from < events.length;) {
     let to = from + 1;
     while (to < events.length && events[to]!.cause === events[from]!.cause) to++;
     groups.push(to - from === events.length ? events : events.slice(from, to));

@@ -25,7 +25,6 @@ import { type DaemonEnvironment, DaemonPart } from '../hardware/daemon-part.ts';
 import { diskAppend, diskSet } from '../hardware/disk.ts';
 import { faultBetween } from '../hardware/fault-origins.ts';
 import type { Envelope, MessageLabel } from '../hardware/hardware.ts';
-import { extended } from '../kernel/extended.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import { lastIndex } from '../raft/log.ts';
 import { Raft, SWARMKIT_RAFT_DEFAULTS } from '../raft/raft.ts';
@@ -149,7 +148,8 @@ export class RaftNode extends DaemonPart {
     const timing = RAFT_TIMING[state.profile];
     this.experiment = new RaftExperiment(this, state);
     this.raft = new Raft(
-      extended(SWARMKIT_RAFT_DEFAULTS, {
+      {
+        ...SWARMKIT_RAFT_DEFAULTS,
         id: state.raftId,
         electionTicks: timing.electionTicks,
         heartbeatTicks: timing.heartbeatTicks,
@@ -158,7 +158,7 @@ export class RaftNode extends DaemonPart {
         experiment: this.experiment,
         random: (n: number) =>
           kernel.random(elections, String(state.raft.term)).int(this.hardware.state.electionSpread ?? n),
-      }),
+      },
       state.raft,
     );
     this.updateBatching();

@@ -6,7 +6,6 @@ import type { Micros } from '../../protocol/events.ts';
 import { OPEN_CONNECTION } from '../hardware/channel.ts';
 import { DaemonPart } from '../hardware/daemon-part.ts';
 import type { Envelope } from '../hardware/hardware.ts';
-import { extended } from '../kernel/extended.ts';
 import { seconds } from '../kernel/time.ts';
 import { NO_LEADER } from './controlapi/control-errors.ts';
 import type { Manager } from './manager.ts';
@@ -44,7 +43,7 @@ export class RequestRouter extends DaemonPart {
     if (!this.manager.isLeading) {
       const leader = this.manager.raftNode.leaderMachine();
       if (leader !== null && leader !== this.machine && request.via === undefined)
-        this.transmit(OPEN_CONNECTION, { to: leader, kind, payload: extended(request, { via: this.machine }) });
+        this.transmit(OPEN_CONNECTION, { to: leader, kind, payload: { ...request, via: this.machine } });
       else this.refuse(kind, request, from);
       return;
     }

@@ -19,7 +19,6 @@ import type { Firewall } from '../../protocol/firewall.ts';
 import { VXLAN_PORT } from '../../protocol/swarm-ports.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { ETHERNET_MTU, hasAddress, isOnLink } from '../hardware/host-interfaces.ts';
-import { extended } from '../kernel/extended.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { primaryOf } from '../manager/keymanager/key-manager.ts';
 import { type Container, networksOf, sharedNetworkOf } from '../runtime/container.ts';
@@ -455,7 +454,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     const sandbox = this.sandboxOf(this.host.container(ref)?.id ?? '');
     if (!sandbox) return `cannot join network namespace of a non running container: ${ref}`;
     sandbox.guests = [...(sandbox.guests ?? []), { container: container.id, name: container.config.name }];
-    container.config = extended(container.config, { hostname: sandbox.hostname });
+    container.config = { ...container.config, hostname: sandbox.hostname };
     return null;
   }
 

@@ -133,7 +133,7 @@ export class ContainerFiles {
     const unresolved = full.split('/').slice(1);
     // `real` is the part resolved so far. At a link, the walk starts again from the root with the link's target.
     let real = '';
-    for (let links = 0; unresolved.length > 0; ) {
+    for (let links = 0; unresolved.length > 0;) {
       const next = `${real}/${unresolved.shift()}`;
       const link = this.nodeAt(next)?.link;
       if (link === undefined || ++links > MAX_LINKS) real = next;

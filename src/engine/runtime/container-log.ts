@@ -17,7 +17,7 @@ export function logText(container: Container, stream: LogLine['stream'], written
   const details = logDetailsOf(container.config);
   const { logs } = container;
   const lines: LogLine[] = [];
-  for (let from = 0; from <= end; ) {
+  for (let from = 0; from <= end;) {
     const to = text.indexOf('\n', from);
     const line: LogLine = { at, stream, text: text.slice(from, to) };
     lines.push(details.length > 0 ? { ...line, details } : line);

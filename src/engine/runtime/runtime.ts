@@ -20,7 +20,6 @@ import type { ParseResult } from '../../lib/go-template/parse-result.ts';
 import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { BindSourceState, NfsServer } from '../../protocol/host-files.ts';
-import { extended } from '../kernel/extended.ts';
 import { hexId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds } from '../kernel/time.ts';
@@ -274,7 +273,7 @@ export class Runtime {
   /** Starts a task's container with its secrets and configs. If `files` is an error, the start fails with it. */
   startWith(container: Container, files: ParseResult<MountedFile[]>, token: string): void {
     if (!files.ok) return this.failToRun(container, files.message, 128, token);
-    container.config = extended(container.config, { files: files.value });
+    container.config = { ...container.config, files: files.value };
     this.start(container.id, token);
   }
 
@@ -824,7 +823,7 @@ export class Runtime {
       type: 'container',
       action,
       id: container.id,
-      attributes: extended(labels, { image, name, ...more }),
+      attributes: { ...labels, image, name, ...more },
     });
   }
 

@@ -17,7 +17,6 @@ import type { DaemonEnvironment } from '../hardware/daemon-part.ts';
 import { diskFlush } from '../hardware/disk.ts';
 import { originOf } from '../hardware/fault-origins.ts';
 import type { Envelope } from '../hardware/hardware.ts';
-import { extended } from '../kernel/extended.ts';
 import { swarmId } from '../kernel/ids.ts';
 import { milliseconds, SIMULATION_EPOCH_MS, seconds } from '../kernel/time.ts';
 import { newRootCertificate } from '../manager/ca/root-certificate.ts';
@@ -572,7 +571,7 @@ export class SwarmNode extends SwarmNodePart {
 
   private makeAgent(state: AgentState): Agent {
     return new Agent(this, state, this.host.executor, {
-      describe: () => extended(this.host.describe(), this.state.identity ? { tls: this.tls()! } : {}),
+      describe: () => ({ ...this.host.describe(), ...(this.state.identity ? { tls: this.tls()! } : {}) }),
       localManager: () => (this.controlAvailable ? this.machine : null),
       nodeChanged: (node) => {
         this.host.sessionChanged();

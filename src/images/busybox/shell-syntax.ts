@@ -90,7 +90,7 @@ function compile(text: string, isLenient: boolean): Instruction[] {
 
 /** For the earlier rule `lenientScripts`: `&&` and `||` continue the line before, and any other misplaced token ends a command. */
 function parseSkipping(source: string): ReturnType<typeof parseShell> {
-  for (let text = source; ; ) {
+  for (let text = source; ;) {
     const parsed = parseShell(text);
     if (parsed.ok || parsed.error.kind === 'incomplete') return parsed;
     const { token, at } = parsed.error;

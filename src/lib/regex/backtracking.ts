@@ -64,7 +64,7 @@ function run(
       at = step.at;
       position = end.value;
     } else ({ at, position } = step);
-    for (let alive = true; alive; ) {
+    for (let alive = true; alive;) {
       if (--budget.left <= 0) return null;
       const instruction = instructions[at]!;
       switch (instruction.type) {

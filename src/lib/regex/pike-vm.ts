@@ -72,7 +72,7 @@ export function runPikeVm(
   };
 
   const blank = new Array<number>(program.slots).fill(-1);
-  for (let position = start; ; ) {
+  for (let position = start; ;) {
     if (best === null && (search || position === start)) {
       const slots = blank.slice();
       slots[0] = position;

@@ -112,7 +112,7 @@ export const head = partTool('head', function* (process, input, { sign, count },
 });
 
 function* headBytes(process: ToolProcess, input: ToolInput, count: number): Steps<void> {
-  for (let left = count; left > 0 && !process.stdout.closed; ) {
+  for (let left = count; left > 0 && !process.stdout.closed;) {
     yield* wait(process.pace());
     const piece = yield* wait(input.lines.piece());
     if (piece === null) return;

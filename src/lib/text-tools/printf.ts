@@ -95,7 +95,7 @@ export function printf(process: ToolProcess): number {
 
 function formatOnce(format: string, run: Run): string {
   let output = '';
-  for (let i = 0; i < format.length && !run.ended; ) {
+  for (let i = 0; i < format.length && !run.ended;) {
     directive.lastIndex = i;
     const match = format[i] === '%' ? directive.exec(format) : null;
     if (match) {

@@ -205,7 +205,7 @@ function readUpTo(path: string, limit: number): Uint8Array {
   const bytes = new Uint8Array(limit + 1);
   const descriptor = openSync(path, 'r');
   try {
-    for (let length = 0; length <= limit; ) {
+    for (let length = 0; length <= limit;) {
       const count = readSync(descriptor, bytes.subarray(length));
       if (count === 0) return bytes.subarray(0, length);
       length += count;

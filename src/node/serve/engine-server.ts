@@ -147,7 +147,7 @@ async function hijack(
   const denial = options.access.denial(request.headers, request.url ?? '/');
   if (denial) return endWith(socket, errorResponse(denial.status, denial.message));
   const input = new SocketInput(socket, head);
-  const body = await hijackedBody(request, input);
+  const body = await wholeBody(request);
   if (!body) return endWith(socket, errorResponse(413, 'request body is too large'));
   const reading = readRequest(withJson(request), body);
   if (!reading.ok) return endWith(socket, errorResponse(reading.status, reading.message));
@@ -160,14 +160,6 @@ async function hijack(
       return delay(OUTPUT_DELAY_MS);
     },
   });
-}
-
-/** Reads the body. Node.js 26 parses it, while earlier versions leave it on the socket, before the client's input. */
-async function hijackedBody(request: IncomingMessage, input: SocketInput): Promise<Buffer | null> {
-  const length = Number(request.headers['content-length'] ?? 0);
-  if (length > MAX_BODY_BYTES) return null;
-  const parsed = await wholeBody(request);
-  return parsed?.length === 0 ? input.take(length) : parsed;
 }
 
 /** Defaults the content type to JSON, because `attach` sends no body and no content type. */
@@ -186,7 +178,7 @@ function endWith(socket: Duplex, { status, headers, body }: ApiResponse): void {
   socket.end(bytes, () => socket.destroy());
 }
 
-/** Reads a socket: first a fixed number of bytes, then text as it arrives. */
+/** Holds a socket's input until it is wanted, and then passes it on as text. */
 class SocketInput {
   readonly #decoder = new TextDecoder();
   #bytes: Buffer;
@@ -206,18 +198,6 @@ class SocketInput {
       note();
     });
     socket.resume();
-  }
-
-  /** Reads `length` bytes. Resolves to null if the input ends first. */
-  async take(length: number): Promise<Buffer | null> {
-    while (this.#bytes.length < length && !this.#ended)
-      await new Promise<void>((resolve) => {
-        this.#changed = resolve;
-      });
-    if (this.#bytes.length < length) return null;
-    const taken = this.#bytes.subarray(0, length);
-    this.#bytes = this.#bytes.subarray(length);
-    return taken;
   }
 
   /** Passes all further input to `send`, and null at the end. */

@@ -1,7 +1,7 @@
 // @module-tag slow
 /** Well-framed messages and requests with one wrong value somewhere inside: the simulation goes on for everyone else. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';

@@ -23,7 +23,7 @@ function deploy(services: number, replicas: number, slice = SECOND) {
     travel.branch.recording.apply(world, { kind: 'request', id: index, host: 'node1', request });
     world.advance(world.now + 20_000);
   }
-  for (const end = world.now + 15 * SECOND; world.now < end; ) world.advance(Math.min(end, world.now + slice));
+  for (const end = world.now + 15 * SECOND; world.now < end;) world.advance(Math.min(end, world.now + slice));
   return { world, travel, samples: snapshot.mock.calls.length };
 }
 

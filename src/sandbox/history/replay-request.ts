@@ -30,7 +30,7 @@ export function replayRequest(ref: RequestRef, run: RecordedRun): ReplayedReques
   const endTime = Math.min(run.end, ref.sentAt + MAX_DURATION);
   const exchangeSnapshots: Snapshot[] = [];
   const hasNewExchange = (): boolean => tap.exchanges.length > exchangeSnapshots.length;
-  for (let lastBusyAt = world.now, isOver = false; !isOver; ) {
+  for (let lastBusyAt = world.now, isOver = false; !isOver;) {
     tapped.playTo(Math.min(endTime, world.now + SLICE), { stopWhen: hasNewExchange });
     if (tap.isBusy) lastBusyAt = world.now;
     isOver = !hasNewExchange() && world.now >= Math.min(endTime, lastBusyAt + FOLLOW_UP_TIME);

@@ -59,7 +59,7 @@ export class KeyDecoder {
     const text = this.#rest + data;
     this.#rest = '';
     const keys: Key[] = [];
-    for (let at = 0; at < text.length; ) {
+    for (let at = 0; at < text.length;) {
       const next = this.#next(text, at);
       if (next === null) {
         this.#rest = text.slice(at);

@@ -189,7 +189,7 @@ export function parseDateExpression(text: string, now: number): number | null {
   const parsed: ParsedDate = { date: null, time: null, zoneMinutes: null, weekday: null, steps: [] };
   // An empty string means today's midnight.
   if (text.trim() === '') parsed.time = { hour: 0, minute: 0, second: 0 };
-  for (let rest = text.trim(); rest !== ''; ) {
+  for (let rest = text.trim(); rest !== '';) {
     const length = applyFirstRule(rest, parsed, now);
     if (length === 0) return null;
     rest = rest.slice(length);

@@ -44,7 +44,7 @@ export class Screen {
   write(bytes: string): void {
     const text = this.#rest + bytes;
     this.#rest = '';
-    for (let i = 0; i < text.length; ) {
+    for (let i = 0; i < text.length;) {
       const char = text[i]!;
       if (char === '\x1b') {
         const length = this.#escape(text, i);

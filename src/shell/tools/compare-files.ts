@@ -1,6 +1,5 @@
 /** Tools that compare two files: `diff`, `cmp`, `comm`, `join`. Source: their GNU manuals. */
 
-import { groupBy } from '../../lib/group-by.ts';
 import type { ParsedOptions } from '../../lib/text/getopt.ts';
 import { splitLines } from '../../lib/text-tools/tool.ts';
 import { exists } from '../os/memory-files.ts';
@@ -216,7 +215,7 @@ export const comm: HostTool = async (process) => {
     totals[column - 1]!++;
     if (!options.has(String(column))) pieces.push(`${tabs(column)}${line}\n`);
   };
-  for (let i = 0, j = 0; i < a.length || j < b.length; ) {
+  for (let i = 0, j = 0; i < a.length || j < b.length;) {
     if (j >= b.length || (i < a.length && a[i]! < b[j]!)) print(1, a[i++]!);
     else if (i >= a.length || b[j]! < a[i]!) print(2, b[j++]!);
     else {
@@ -269,7 +268,7 @@ export const join: HostTool = async (process) => {
     if (wanted) add(side === 0 ? row : null, side === 1 ? row : null);
   };
   const matched = new Set<string[]>();
-  const byKey = groupBy(rows[1]!, (row) => key(row, 1));
+  const byKey = Map.groupBy(rows[1]!, (row) => key(row, 1));
   for (const row of rows[0]!) {
     const partners = byKey.get(key(row, 0)) ?? [];
     for (const partner of partners) {

@@ -100,7 +100,7 @@ export const fmt: HostTool = async (process) => {
   let isApproximate = false;
   for (const input of process.inputs(options.operands, (name) => `cannot open '${name}' for reading`)) {
     const lines = splitLines(await input.text());
-    for (let at = 0; at < lines.length; ) {
+    for (let at = 0; at < lines.length;) {
       const indent = /^\s*/.exec(lines[at]!)![0];
       let end = at + 1;
       // A paragraph ends at a blank line or another indentation.

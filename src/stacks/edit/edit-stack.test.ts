@@ -1,6 +1,6 @@
 // @module-tag slow
 import { applyPatch } from 'diff';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { type Edit, editStack } from './edit-stack.ts';

@@ -42,7 +42,7 @@ export interface Plan {
 }
 
 export function* wait({ world }: Trial, span: Micros): Steps {
-  for (const end = world.now + span; world.now < end; ) yield;
+  for (const end = world.now + span; world.now < end;) yield;
 }
 
 export function changeSpec<Stored extends Node | Service>(

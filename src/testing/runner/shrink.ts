@@ -37,10 +37,10 @@ export function shrink(
   let steps = failed.steps;
   let result = breaks(steps);
   if (!result) return null;
-  for (let pieces = 2; steps.length > 0; ) {
+  for (let pieces = 2; steps.length > 0;) {
     const size = Math.ceil(steps.length / pieces);
     let cut = false;
-    for (let from = 0; from < steps.length && performance.now() - begin < budgetMs; ) {
+    for (let from = 0; from < steps.length && performance.now() - begin < budgetMs;) {
       const rest = [...steps.slice(0, from), ...steps.slice(from + size)];
       const still = breaks(rest);
       if (still) {

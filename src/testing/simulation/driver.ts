@@ -4,7 +4,6 @@
  */
 
 import type { Cluster } from '../../engine/cluster.ts';
-import { extended } from '../../engine/kernel/extended.ts';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
@@ -122,7 +121,7 @@ export class Driver {
   ): void {
     const call: ConnectCall = {
       kind: 'connect',
-      target: extended(target, { protocol }),
+      target: { ...target, protocol },
       request: { protocol: 'http', method: 'GET', path, host: target.host, headers: {}, body: '' },
       timeoutMs: TIMEOUT_MS,
     };

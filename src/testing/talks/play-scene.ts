@@ -45,7 +45,7 @@ export async function playScene(scene: Scene): Promise<PlayedStep[]> {
         if (index === steps.length) command = result;
       });
     } else
-      for (const until = world.now + Math.round(move.seconds * 1e6); world.now < until; ) {
+      for (const until = world.now + Math.round(move.seconds * 1e6); world.now < until;) {
         await driver.advance(Math.min(until, world.now + SAMPLE_INTERVAL));
         during.push(world.snapshot());
       }

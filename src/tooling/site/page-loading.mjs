@@ -81,7 +81,7 @@ export function pageLoading(translate, minify, partsOf) {
               input,
               plugins: translate(),
               transform: {
-                target: 'es2023',
+                target: 'es2024',
                 define: {
                   CODE_PARTS: JSON.stringify(partsOf(bundle)),
                   'import.meta': '{}',

@@ -6,7 +6,6 @@
 import type { ContainerInspect, ContainerSummary } from '../../../docker/engine-api.ts';
 import { familiarString, parseImageReference, withDefaultTag } from '../../../docker/image-reference.ts';
 import { jsonString } from '../../../lib/go-template/go-json.ts';
-import { groupBy } from '../../../lib/group-by.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import type { Listing } from '../../table/listing.ts';
 import { alignTabs } from '../../table/tab-writer.ts';
@@ -132,7 +131,7 @@ export async function ls(context: CommandContext): Promise<number> {
   const [, key = '', wanted = ''] = /^([^=]*)=(.*)$/.exec(flags.get(lsFlags.filter)) ?? [];
   if (flags.get(lsFlags.filter) !== '' && key !== 'name') return fail(`invalid filter '${key}'`);
   const containers = await api.get<ContainerSummary[]>('/containers/json', query);
-  const rows = [...groupBy(containers, ({ Labels }) => Labels[composeLabels.project]!)]
+  const rows = [...Map.groupBy(containers, ({ Labels }) => Labels[composeLabels.project]!)]
     .filter(([name]) => name.includes(wanted))
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, own]) => [name, statesOf(own), filesOf(own)] as const);
@@ -146,7 +145,7 @@ export async function ls(context: CommandContext): Promise<number> {
 
 /** `exited(1), running(2)` */
 function statesOf(containers: readonly ContainerSummary[]): string {
-  return [...groupBy(containers, ({ State }) => State)]
+  return [...Map.groupBy(containers, ({ State }) => State)]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([state, those]) => `${state}(${those.length})`)
     .join(', ');

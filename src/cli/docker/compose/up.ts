@@ -219,7 +219,7 @@ class Attached {
   async #follow(container: ContainerSummary): Promise<{ ended: Promise<void> }> {
     const first = await this.#attach(container);
     const follow = async (): Promise<void> => {
-      for (let stream: OpenStream | null = first; stream; ) {
+      for (let stream: OpenStream | null = first; stream;) {
         await stream.done;
         if (this.#isEnding) return;
         const state = await this.#stateOf(container);

@@ -1,6 +1,5 @@
 /** Detects that a service or container from a lab sheet's command fails to start, although the command succeeded. */
 import { t } from '@lingui/core/macro';
-import { groupBy } from '../../../lib/group-by.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { ContainerView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { missingDirectory } from './missing-dependencies.ts';
@@ -117,7 +116,7 @@ function mayOnlyWait({ id, left, updateStatus }: ServiceView, latest: TaskView, 
         (state === 'running' ? exit.since < since + BOOT_TIME : STARTING_STATES.includes(state)),
     );
   const exits = tasks.filter((task) => task.serviceId === id && hasExited(task));
-  const slots = groupBy(exits, ({ slot, machine }) => slot || machine);
+  const slots = Map.groupBy(exits, ({ slot, machine }) => slot || machine);
   return [...slots.values()].every((slot) => slot.length < 2 || slot.every(wasAnotherStarting));
 }
 

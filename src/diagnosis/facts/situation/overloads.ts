@@ -2,7 +2,6 @@
  * Compares demand and CPU capacity for each service that has a backlog of requests, or just had one. The `overloaded`,
  * `catching-up` and `caught-up` rules report the result. A "worker" here is a service that takes items from a queue.
  */
-import { groupBy } from '../../../lib/group-by.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import {
@@ -103,7 +102,7 @@ function overloadOf(service: ServiceView, queues: readonly Queue[], situation: S
     most: Math.min(...loads.map(maxCores)),
     pause: isWorker ? pauseOf(service, situation) : null,
   };
-  const sites = [...groupBy(loads, ({ machine }) => machine)]
+  const sites = [...Map.groupBy(loads, ({ machine }) => machine)]
     .map(([name, own]) => nodeCapacityOf(name, situation.machineNamed(name)!.cpus, own.length, others))
     .sort((a, b) => ratePerTask(a, job) - ratePerTask(b, job));
   const arriving = Math.max(queue?.arriving ?? 0, isWorker ? 0 : arrivalRate(service, situation));

@@ -3,7 +3,6 @@
  * everything affected, and changes only when an action begins, has to wait or ends.
  */
 import { plural, t } from '@lingui/core/macro';
-import { groupBy } from '../../../lib/group-by.ts';
 import { type ActionKind, type StoryAction, type StoryPart, subjectsOf } from '../../../protocol/story.ts';
 import { joinNames, shortList } from '../../words/wording.ts';
 import { type ClauseKind, clauseText } from './clauses.ts';
@@ -50,7 +49,7 @@ export function headlineOf(parts: readonly StoryPart[], isRecap: boolean): strin
   // The lost quorum follows from the other clauses, so it comes last.
   const consequence = causes.length < all.length ? [clauseText('no-quorum', [])] : [];
   const clausesBy = (kindOf: (clause: ClauseKind) => ClauseKind): string[] => [
-    ...[...groupBy(causes, ({ clause }) => kindOf(clause))].map(([kind, alike]) =>
+    ...[...Map.groupBy(causes, ({ clause }) => kindOf(clause))].map(([kind, alike]) =>
       clauseText(kind, [...new Set(alike.map(({ name }) => name))]),
     ),
     ...consequence,

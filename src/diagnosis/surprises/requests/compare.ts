@@ -4,7 +4,6 @@
  * no surprise, and overload has its own findings.
  */
 
-import { groupBy } from '../../../lib/group-by.ts';
 import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
 import type { RequestsSurprise } from '../../../protocol/surprise.ts';
 import { FAILURE_COUNTS_FOR } from '../../assessment/requests.ts';
@@ -18,7 +17,7 @@ import { uncountedWrites } from './uncounted-writes.ts';
 
 export function compareRequests(situation: Situation, found: FindingSet): RequestsSurprise[] {
   const unanswered = unansweredServices(situation).map((one) => withObstacle(one, found));
-  const outages = [...groupBy(unanswered, ({ is }) => is).values()].map((alike) => surpriseOf(alike, situation));
+  const outages = [...Map.groupBy(unanswered, ({ is }) => is).values()].map((alike) => surpriseOf(alike, situation));
   // An outage that the visitors have met comes first, and then the one of the latest action.
   outages.sort((a, b) => Math.sign(b.visits.length) - Math.sign(a.visits.length) || b.since - a.since);
   return [...outages, ...uncountedWrites(situation), ...failuresOnTheWay(situation, found)];

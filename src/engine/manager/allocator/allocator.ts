@@ -11,7 +11,6 @@
  */
 
 import { deepEqual } from '../../../lib/deep-equal.ts';
-import { groupBy } from '../../../lib/group-by.ts';
 import { formatAddress, overlaps, parseSubnet, type Subnet } from '../../../lib/subnets.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { Wait } from '../../../protocol/wait.ts';
@@ -144,7 +143,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     const waiting = [...since.keys()]
       .flatMap((id) => store.get('task', id) ?? [])
       .filter(({ desiredState }) => desiredState <= TaskState.complete);
-    return [...groupBy(waiting, ({ serviceId }) => serviceId).values()].map((tasks) => ({
+    return [...Map.groupBy(waiting, ({ serviceId }) => serviceId).values()].map((tasks) => ({
       ...aboutTasks(tasks, store),
       reason: 'allocation',
       count: tasks.length,

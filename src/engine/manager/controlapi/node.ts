@@ -5,7 +5,6 @@
 
 import { entryChanges } from '../../../protocol/entry-changes.ts';
 import type { NodeChanges } from '../../../protocol/event-payloads.ts';
-import { extended } from '../../kernel/extended.ts';
 import { type Node, type NodeSpec, type Task, TaskState } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { plainStatus } from '../orchestrator/task.ts';
@@ -56,7 +55,7 @@ export function updateNode(context: WriteContext, node: Node, { version, spec }:
     hostname: node.description?.hostname ?? '',
     ...changes(node.spec, spec),
   });
-  tx.update({ ...node, spec: extended(spec, { membership: 'pending' }) });
+  tx.update({ ...node, spec: { ...spec, membership: 'pending' } });
   return { ok: true, value: null };
 }
 

@@ -4,7 +4,6 @@
  * manager/orchestrator/slot.go`.
  */
 
-import { groupBy } from '../../../lib/group-by.ts';
 import type { Service, Task } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { isPerNode } from './service.ts';
@@ -24,7 +23,7 @@ export function slotTasks(reader: StoreReader, service: Service, key: string): T
 
 /** A service's tasks by slot, in order of first appearance. */
 export function bySlot(service: Service, tasks: readonly Task[]): Map<string, Task[]> {
-  return groupBy(tasks, (task) => slotKey(service, task));
+  return Map.groupBy(tasks, (task) => slotKey(service, task));
 }
 
 /** Like `bySlot` for a replicated service, without building a key for each task. */

@@ -76,7 +76,7 @@ export class Ranking {
     const { sorted, nodes } = this;
     const nodeOf = (key: number): NodeInfo => nodes[key % nodes.length]!;
     const draw = (equals: number): number => (equals > 1 ? choose(equals) : 0);
-    for (let from = 0; from < sorted.length; ) {
+    for (let from = 0; from < sorted.length;) {
       const to = this.firstAtLeast((nodeOf(sorted[from]!).activeTasks + 1) * nodes.length);
       if (!isPreferred) return nodeOf(sorted[draw(to)]!);
       const equals = sorted.slice(from, to).filter((key) => isPreferred(nodeOf(key)));

@@ -10,7 +10,6 @@
  */
 
 import { cached } from '../../../lib/cached.ts';
-import { groupBy } from '../../../lib/group-by.ts';
 import type { EventPayloads, RankedNode } from '../../../protocol/event-payloads.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
 import { PLACEMENT } from '../../../protocol/replay.ts';
@@ -142,7 +141,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
       const task = store.get('task', id);
       return task && task.desiredState <= TaskState.complete ? task : [];
     };
-    this.reported ??= [...groupBy([...unfit.keys()].flatMap(pending), ({ serviceId }) => serviceId).values()].map(
+    this.reported ??= [...Map.groupBy([...unfit.keys()].flatMap(pending), ({ serviceId }) => serviceId).values()].map(
       (tasks) => ({
         ...aboutTasks(tasks, store),
         ...unfit.get(tasks[0]!.id)!,
@@ -311,7 +310,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
       if (task?.nodeId === '' && task.status.state === TaskState.pending) waiting.push(task);
       else this.state.unassigned.delete(id);
     }
-    for (const tasks of groupBy(waiting, failureKey).values()) this.scheduleGroup(transaction, tasks);
+    for (const tasks of Map.groupBy(waiting, failureKey).values()) this.scheduleGroup(transaction, tasks);
   }
 
   /** Filters the nodes once for tasks of one service and spec version, and places as many of the tasks as fit. */

@@ -22,7 +22,6 @@ import type { DropReason, FlowView, LoadView, PacketStage } from '../../../proto
 import type { RequestRef } from '../../../protocol/request-story.ts';
 import { faultOfDrop } from '../../hardware/fault-origins.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
-import { extended } from '../../kernel/extended.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Random } from '../../kernel/random.ts';
 import { Renewal } from '../../kernel/renewal.ts';
@@ -677,7 +676,7 @@ export class Fabric {
         flow.timer = this.kernel.schedule(limit, 'flow.idle', 'world', flow.id);
       }
     } else this.forget(flow, 'answered');
-    this.finish(flow, flow.choice?.tried.length ? extended(result, { tried: flow.choice.tried }) : result);
+    this.finish(flow, flow.choice?.tried.length ? { ...result, tried: flow.choice.tried } : result);
   }
 
   /** Counts a failure against the task that the load balancer chose, once per connection. */

@@ -1,6 +1,5 @@
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import type { DropReason, Hop, PacketHeader, PacketStage } from '../../../protocol/network-view.ts';
-import { extended } from '../../kernel/extended.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Flow, Leg, Path, Transit, Wire } from './flow-state.ts';
 import { headerOf, originMachine, replyPacket } from './packets.ts';
@@ -95,7 +94,7 @@ export class HopRecorder {
     this.tap?.hopped({ ...hop, event });
     transit.cause = event;
     flow.event = event;
-    if (flow.hops.length < MAX_HOPS) flow.hops.push(extended(hop, { event }));
+    if (flow.hops.length < MAX_HOPS) flow.hops.push({ ...hop, event });
   }
 }
 

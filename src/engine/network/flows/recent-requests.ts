@@ -4,7 +4,6 @@
  */
 import type { RequestView } from '../../../protocol/network-view.ts';
 import { SLOW_ANSWER } from '../../../protocol/request-history.ts';
-import { extended } from '../../kernel/extended.ts';
 import type { FlowResult } from '../../runtime/sockets.ts';
 import { type Flow, isReused } from './flow-state.ts';
 
@@ -62,9 +61,9 @@ export function noteRequest(
   // For a request that timed out because of overload, this is the server to blame.
   const overloaded =
     dropped?.reason === 'overloaded' && request.failure === 'timed out' && (request.server ?? flow.turnedAwayBy);
-  const blamed = overloaded ? extended(request, { overloaded }) : request;
-  const judged = flow.isBadAnswer ? extended(blamed, { isBadAnswer: true as const }) : blamed;
-  recent.list.push(result.ok && result.took >= SLOW_ANSWER ? extended(judged, { slowAfter: result.took }) : judged);
+  const blamed = overloaded ? { ...request, overloaded } : request;
+  const judged = flow.isBadAnswer ? { ...blamed, isBadAnswer: true as const } : blamed;
+  recent.list.push(result.ok && result.took >= SLOW_ANSWER ? { ...judged, slowAfter: result.took } : judged);
   sample(recent, recent.list.at(-1)!);
 }
 

@@ -6,7 +6,6 @@
  * a prebuilt scenario also share the table that they start with, and store only their differences from it.
  */
 
-import { groupBy } from '../../../lib/group-by.ts';
 import { withoutPrefix } from '../../../lib/subnets.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import { type BroadcastQueue, emptyQueue, queueBroadcast, takeBroadcasts } from './broadcasts.ts';
@@ -52,7 +51,12 @@ export function sharedRowsOf(rows: readonly TableEntry[]): SharedRows {
     if (row.table === 'overlay_peer_table') peers.set(withoutPrefix(row.value.endpointIp), row);
     digest = (digest + fingerprint(row)) >>> 0;
   }
-  return { byId: new Map(rows.map((row) => [row.id, row])), byOwner: groupBy(rows, ({ node }) => node), peers, digest };
+  return {
+    byId: new Map(rows.map((row) => [row.id, row])),
+    byOwner: Map.groupBy(rows, ({ node }) => node),
+    peers,
+    digest,
+  };
 }
 
 export function entryOf(table: TableContents, id: string): TableEntry | undefined {

@@ -104,7 +104,7 @@ export function compileAwk(source: string): AwkProgram {
 
 function tokenize(source: string): Token[] {
   const tokens: Token[] = [];
-  for (let at = 0; at < source.length; ) {
+  for (let at = 0; at < source.length;) {
     // Matches a regex literal. A slash that is escaped or inside `[...]` does not end it.
     const regex =
       source[at] === '/' && expectsOperand(tokens.at(-1))

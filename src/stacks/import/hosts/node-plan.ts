@@ -171,6 +171,6 @@ export function planNodes(
     );
     return sharesPin ? 1 : nodes.length;
   };
-  for (let open = asking; open.length > 0; )
+  for (let open = asking; open.length > 0;)
     open = open.filter((demand) => count(demand) < wanted(demand) && widen(demand, wanted));
 }

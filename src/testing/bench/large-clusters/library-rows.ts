@@ -45,7 +45,7 @@ export async function* libraryRows(budget: TimeBudget): AsyncGenerator<Measureme
       const runs: number[][] = [];
       const endsAt = performance.now() + 1000 * seconds;
       // A run cannot be interrupted, so none begins that is likely to be late and disturb the next size.
-      for (let last = 0; runs.length < RUNS && performance.now() + MARGIN * last < endsAt; )
+      for (let last = 0; runs.length < RUNS && performance.now() + MARGIN * last < endsAt;)
         last = await millisecondsOf(async () => runs.push(await timesOf(name, runs.length)));
       return rows.map((_, row) => runs.map((times) => times[row]!));
     })) as [Measurement, Measurement, Measurement];

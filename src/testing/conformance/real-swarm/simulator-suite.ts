@@ -39,7 +39,7 @@ class Player {
     // The clock starts after the action, because a daemon's start-up time depends on the machine.
     const startedAt = backend.now();
     const recorder = new HistoryRecorder(startedAt, before);
-    for (let end = startedAt + TIMEOUT_SECONDS; backend.now() < end; ) {
+    for (let end = startedAt + TIMEOUT_SECONDS; backend.now() < end;) {
       await backend.wait(POLL_SECONDS);
       const observation = await this.#tryObserve();
       if (!observation) continue;

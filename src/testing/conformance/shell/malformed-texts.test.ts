@@ -4,7 +4,7 @@
  * throw an unexpected error or hang. The long texts would exceed a test's time limit in a parser of quadratic cost.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseCommandLine } from '../../../cli/flags/flag-set.ts';
 import { ShellFixture } from '../../fixtures/shell/shell-fixture.ts';

@@ -1,6 +1,6 @@
 // @module-tag slow
 /** Tests commands with odd flag values and names. Each prints a message, and one that fails changes nothing. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';
 

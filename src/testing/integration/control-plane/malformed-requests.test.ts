@@ -1,6 +1,6 @@
 // @module-tag slow
 /** Tests malformed requests. The daemon answers each, and a refused one changes nothing. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TestHost } from '../../fixtures/dockerd/test-host.ts';
 import { malformedRequest } from './malformed-requests.ts';

@@ -2,7 +2,7 @@
  * Generates malformed requests: bodies of any shape, valid bodies with odd values, unknown names and odd filters.
  * `SECRET` and `CONFIG` in a body stand for ids, and `VERSION` in a query for the object's version.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ApiMethod } from '../../../protocol/api.ts';
 
 const oddNumber = fc.constantFrom<unknown>(

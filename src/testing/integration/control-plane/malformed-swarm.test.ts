@@ -3,7 +3,7 @@
  * Tests a whole swarm under requests with odd values. It carries out those that it accepts on all machines, refuses the
  * rest without changes, and keeps responding.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ApiRequest } from '../../../protocol/api.ts';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';

@@ -1,7 +1,6 @@
 // @module-tag medium
 // Repeats experiments of Docker 28.5.2 with nginx 1.22.1. docs/real-docker.md has their method.
 import { describe, expect, it } from 'vitest';
-import { groupBy } from '../../../lib/group-by.ts';
 import { swarmOf } from '../../fixtures/cli-user.ts';
 
 const MESH = '-p 80:80';
@@ -88,7 +87,7 @@ describe('ab', () => {
     await user.ok('node1', `docker service create --name shop --network net --replicas 3 -p 80:80 ${options} nginx`);
     const shares = async () => {
       const log = await user.ok('node1', 'docker service logs shop 2>&1 | grep ApacheBench');
-      const lines = groupBy(log.split('\n'), (line) => line.split(' ')[0]);
+      const lines = Map.groupBy(log.split('\n'), (line) => line.split(' ')[0]);
       return [...lines.values()].map(({ length }) => length);
     };
     return { user, shares };
@@ -134,7 +133,8 @@ describe('scaling from 2 to 30 after the leader has lost power', () => {
     const newTasks = async () => {
       await user.wait(30);
       const tasks = user.world.snapshot().tasks.filter(({ desiredState }) => desiredState === 'running');
-      const counts = (some) => [...groupBy(some, ({ machine }) => machine).values()].map(({ length }) => length).sort();
+      const counts = (some) =>
+        [...Map.groupBy(some, ({ machine }) => machine).values()].map(({ length }) => length).sort();
       return { added: counts(tasks.filter(({ slot }) => slot > 2)), all: counts(tasks) };
     };
     return { user, newTasks };

@@ -1,6 +1,6 @@
 // @module-tag slow
 /** A moment has one picture, whether it is played, advanced to, rewound to or opened from a link. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { resolveFault } from '../../../course/format/fault-text.ts';
 import { parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';

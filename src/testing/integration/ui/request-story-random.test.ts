@@ -1,6 +1,6 @@
 // @module-tag slow
 /** In random clusters with faults, each step of a followed request is in the engine's own records, and follows its cause. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { withoutIds } from '../../../protocol/task-slot.ts';

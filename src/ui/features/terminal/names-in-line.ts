@@ -3,7 +3,6 @@
  * or address), URLs, and the prefix of the simulator's own notes.
  */
 import { cached } from '../../../lib/cached.ts';
-import { groupBy } from '../../../lib/group-by.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { MANUAL_PAGES, type ManualPage } from '../../state/manual.ts';
@@ -116,7 +115,9 @@ function taskNamed(snapshot: Snapshot, word: string): TaskView | undefined {
     serviceName === service && (slot > 0 ? String(slot) : nodeId) === slotOrNode;
   const exact = taskWithId(snapshot, last);
   if (exact && isInSlot(exact, splitAtLastDot(prefix))) return exact;
-  const byService = cached(tasksByService, snapshot.tasks, (tasks) => groupBy(tasks, ({ serviceName }) => serviceName));
+  const byService = cached(tasksByService, snapshot.tasks, (tasks) =>
+    Map.groupBy(tasks, ({ serviceName }) => serviceName),
+  );
   const inSlot = byService.get(prefix)?.filter((task) => isInSlot(task, [prefix, last])) ?? [];
   return inSlot.findLast(({ desiredState }) => desiredState === 'running') ?? inSlot[0];
 }

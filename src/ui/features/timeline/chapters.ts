@@ -160,7 +160,7 @@ export function layOutChapters(
   const fits = (list: readonly Chapter[]): boolean =>
     flexibleWidth(list) >= stepsWidth && withLabels(list).length <= mostLabels;
   let [first, last] = [from, to];
-  for (let previousSpan = -1; previousSpan < last - first; ) {
+  for (let previousSpan = -1; previousSpan < last - first;) {
     previousSpan = last - first;
     if (first > 0 && fits(chaptersBetween(first - 1, last))) first--;
     if (last + 1 < entries.length && fits(chaptersBetween(first, last + 1))) last++;

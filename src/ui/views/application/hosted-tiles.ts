@@ -1,6 +1,5 @@
 /** Takes the task tiles that the Overview draws on each node, and groups them by service for the diagram's boxes. */
 import { t } from '@lingui/core/macro';
-import { groupBy } from '../../../lib/group-by.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { hasSlot } from '../../../protocol/task-slot.ts';
 import { machineNamed, serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
@@ -45,7 +44,7 @@ export function tilesByWorkload(snapshot: Snapshot): Map<string | undefined, Hos
     ({ machine, task }) => machineNamed(snapshot, machine)?.power && !taskWithId(snapshot, task)?.machine,
   );
   const owners = new Map(endpoints?.map(({ container, service }) => [container, service ?? container]));
-  const byOwner = groupBy(entries, ({ tile }) => tile.serviceId ?? owners.get(tile.container ?? ''));
+  const byOwner = Map.groupBy(entries, ({ tile }) => tile.serviceId ?? owners.get(tile.container ?? ''));
   return new Map([...byOwner].map(([id, ofOwner]) => [id, bySlot(ofOwner, snapshot)]));
 }
 
@@ -55,7 +54,7 @@ function bySlot(entries: readonly Entry[], snapshot: Snapshot): HostedTile[] {
     a && b ? a.slot - b.slot || a.createdAt - b.createdAt : Number(!a) - Number(!b),
   );
   const slotOf = (task: TaskView) => (hasSlot(task) ? task.slot : task.nodeId);
-  const slots = groupBy(sorted, ({ task, tile }) => (task ? slotOf(task) : tile.ref));
+  const slots = Map.groupBy(sorted, ({ task, tile }) => (task ? slotOf(task) : tile.ref));
   return [...slots.values()].flatMap((slot) => {
     const service = serviceWithId(snapshot, slot[0]!.tile.serviceId);
     // The slot is wanted if the service keeps ended slots (not restarted, or a job), or a task in it should run.

@@ -1,7 +1,6 @@
 /** Derives a connection's status from its latest successes and failures. That decides how its arrow is drawn. */
 import { failingShare } from '../../../diagnosis/assessment/requests.ts';
 import { cached } from '../../../lib/cached.ts';
-import { groupBy } from '../../../lib/group-by.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { EarlyCall } from '../../../protocol/early-call.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -81,7 +80,7 @@ const containersByService = new WeakMap<Snapshot, Map<string | null | undefined,
 export function containersOf(service: string, snapshot: Snapshot): ContainerView[] {
   const groups = cached(containersByService, snapshot, () => {
     const all = snapshot.machines.flatMap(({ power, containers }) => (power ? containers : []));
-    return groupBy(all, ({ taskId }) => taskWithId(snapshot, taskId)?.serviceId);
+    return Map.groupBy(all, ({ taskId }) => taskWithId(snapshot, taskId)?.serviceId);
   });
   return groups.get(service) ?? [];
 }

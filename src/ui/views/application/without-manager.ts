@@ -3,7 +3,6 @@
  * those of the last snapshot that had a manager, and services that are known only by their containers.
  */
 import { hasNoRunningManager } from '../../../diagnosis/assessment/quorum.ts';
-import { groupBy } from '../../../lib/group-by.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
@@ -24,7 +23,7 @@ export function withKnownServices(snapshot: Snapshot, listed: Snapshot | null = 
   const unlisted = snapshot.network?.endpoints.filter(
     ({ service }) => service !== null && !services.some(({ id }) => id === service),
   );
-  const reconstructed = [...groupBy(unlisted ?? [], ({ service }) => service).values()].map((endpoints) =>
+  const reconstructed = [...Map.groupBy(unlisted ?? [], ({ service }) => service).values()].map((endpoints) =>
     serviceOf(endpoints, snapshot),
   );
   return { ...snapshot, services: [...services, ...reconstructed], networks, inferredCalls };

@@ -1,5 +1,4 @@
 /** Shortens and wraps names without losing the part that tells one from another. */
-import { groupBy } from '../../../lib/group-by.ts';
 
 interface Named {
   id: string;
@@ -28,12 +27,12 @@ export function withoutSharedPrefix(names: readonly string[]): string[] {
  */
 export function shortNames(objects: readonly Named[]): Map<string, string> {
   const short = new Map<string, string>();
-  for (const [bareName, namesakes] of groupBy(objects, withoutStack)) {
+  for (const [bareName, namesakes] of Map.groupBy(objects, withoutStack)) {
     const names = namesakes.length === 1 ? [bareName] : withoutSharedPrefix(namesakes.map(({ name }) => name));
     for (const [index, { id }] of namesakes.entries()) short.set(id, names[index]!);
   }
   // A shortened name may equal the name of another object.
-  for (const namesakes of groupBy(objects, ({ id }) => short.get(id)!).values())
+  for (const namesakes of Map.groupBy(objects, ({ id }) => short.get(id)!).values())
     if (namesakes.length > 1) for (const { id, name } of namesakes) short.set(id, name);
   return short;
 }

@@ -6,7 +6,6 @@
 import { t } from '@lingui/core/macro';
 import { hostFacts } from '../../../diagnosis/assessment/known.ts';
 import { isCountdownIdle } from '../../../diagnosis/facts/countdown.ts';
-import { groupBy } from '../../../lib/group-by.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { NodeView, Snapshot } from '../../../protocol/snapshot.ts';
 import type { Heartbeat } from '../../state/heartbeats.ts';
@@ -31,7 +30,7 @@ export function heartbeatRows(snapshot: Snapshot, heartbeats: readonly Heartbeat
   const isAnySilent = nodes.some(({ silence }) => silence);
   const isShown = ({ silence, state }: NodeView): boolean =>
     nodes.length <= MAX_ROWS || (isAnySilent ? silence !== undefined : state === 'down');
-  const byMachine = groupBy(
+  const byMachine = Map.groupBy(
     heartbeats.filter(({ at }) => at >= from && at <= now),
     (beat) => beat.from,
   );

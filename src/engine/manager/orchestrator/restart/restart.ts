@@ -9,7 +9,6 @@
  */
 
 import { cached } from '../../../../lib/cached.ts';
-import { groupBy } from '../../../../lib/group-by.ts';
 import type { EventId, Micros } from '../../../../protocol/events.ts';
 import type { TaskReason } from '../../../../protocol/reasons.ts';
 import { type Setting, settingOf } from '../../../../protocol/settings.ts';
@@ -217,7 +216,7 @@ export class RestartSupervisor {
       const task = store.get('task', id);
       return task && !isDue(start) ? { task, start } : [];
     });
-    const groups = groupBy(held, ({ task, start }) => `${task.serviceId} ${start.delayed}`);
+    const groups = Map.groupBy(held, ({ task, start }) => `${task.serviceId} ${start.delayed}`);
     return [...groups.values()].map((group): Wait => {
       const { task, start } = group[0]!;
       const { since, delay, delayed, waitsFor } = start;

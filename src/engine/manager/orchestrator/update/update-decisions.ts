@@ -1,7 +1,6 @@
 /** The updater's decisions, as it reports them: how it replaces tasks, and why it leaves a task or a failure alone. */
 
 import { deepEqual } from '../../../../lib/deep-equal.ts';
-import { groupBy } from '../../../../lib/group-by.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import { commandToSet, durationValue, type Setting } from '../../../../protocol/settings.ts';
 import type { DecisionReport } from '../../../kernel/journal.ts';
@@ -58,7 +57,7 @@ export function tasksNotMoved(reader: StoreReader, service: Service, tasks: () =
     ...defeating(decisionOnTasks('not-moved', concerned, reader, { ...setting, instead: setting.value, command })),
     specVersion: service.specVersion,
   });
-  const crowded = [...groupBy(kept, ({ nodeId }) => nodeId).values()].find(({ length }) => length > maxReplicas);
+  const crowded = [...Map.groupBy(kept, ({ nodeId }) => nodeId).values()].find(({ length }) => length > maxReplicas);
   if (maxReplicas > 0 && crowded)
     return [report(crowded, serviceSetting(service, 'replicas-max-per-node', maxReplicas))];
   const added = preferences.find((one) => !before.preferences.includes(one));

@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MoodleRuntime } from '../../../../testing/classroom/moodle-runtime.ts';
 import { Platform, PlatformError } from './platform-api.ts';

@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_STEPS } from '../../../../course/format/lesson-schema.ts';
 import { MAX_ITEMS } from '../../../../course/grading/assignment-file.ts';

@@ -4,7 +4,6 @@
  * so that each network stays in one piece and the callers' arrows are short. Within a zone, a box comes after those
  * that call it. No arrow stays within a layer.
  */
-import { groupBy } from '../../../../lib/group-by.ts';
 import type { GraphArrow, GraphBox, GraphGroup } from './types.ts';
 
 export type Layer = readonly GraphBox[];
@@ -16,7 +15,7 @@ const SPLIT_NETWORK_COST = 1000;
 
 export function layersOf({ boxes, arrows }: GraphGroup, hasAreas: boolean): Layer[] {
   const drawn = boxes.filter(({ role }) => hasAreas || role !== 'vacancy');
-  const zones = [...groupBy(drawn, ({ role, networks }) => `${role} ${hasAreas && networks.toSorted()}`).values()];
+  const zones = [...Map.groupBy(drawn, ({ role, networks }) => `${role} ${hasAreas && networks.toSorted()}`).values()];
   // Only the callers' arrows order the zones. Calls between members appear one by one, and would keep reordering them.
   const callers = new Set(boxes.filter(({ role }) => role === 'caller').map(({ id }) => id));
   const incoming = arrows.filter(({ from }) => callers.has(from));
@@ -33,7 +32,7 @@ function orderZones(zones: readonly Zone[], arrows: readonly GraphArrow[]): Zone
   const costOf = (order: readonly Zone[]): number =>
     orderCost([...before, ...order, ...after], arrows) + order.indexOf(leading!) / 100;
   let bestCost = costOf(best);
-  for (let improved = best.length <= MAX_ZONES_SEARCHED; improved; ) {
+  for (let improved = best.length <= MAX_ZONES_SEARCHED; improved;) {
     improved = false;
     const moves = best.flatMap((zone, from) => best.map((_, to) => best.toSpliced(from, 1).toSpliced(to, 0, zone)));
     for (const order of [best.toReversed(), ...moves]) {

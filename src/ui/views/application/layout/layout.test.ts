@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import type { Size } from '../../canvas/element-size.ts';

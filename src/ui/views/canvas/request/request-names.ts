@@ -4,7 +4,6 @@ import { ownersOf } from '../../../../diagnosis/facts/address-owners.ts';
 import type { RouteTask } from '../../../../diagnosis/requests/route.ts';
 import { addressName, containerTitle, onNode, taskName } from '../../../../diagnosis/words/names.ts';
 import { shortList } from '../../../../diagnosis/words/wording.ts';
-import { groupBy } from '../../../../lib/group-by.ts';
 import type { HopEnd } from '../../../../protocol/connection-view.ts';
 import type { FlowView } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
@@ -33,7 +32,7 @@ export const nameWithNode = ({ container, machine }: HopEnd, { services }: Snaps
 export function proxyList(proxies: readonly HopEnd[], { services }: Snapshot): string {
   const shorten = shortener(services, 0);
   return shortList(
-    [...groupBy(proxies, ({ workload }) => workload.id).values()].map((ofWorkload) => {
+    [...Map.groupBy(proxies, ({ workload }) => workload.id).values()].map((ofWorkload) => {
       const [count, service] = [ofWorkload.length, shorten(ofWorkload[0]!.workload.name)];
       return count > 1 ? t`${count} tasks of ${service}` : containerTitle(ofWorkload[0]!, shorten);
     }),

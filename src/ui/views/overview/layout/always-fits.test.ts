@@ -1,7 +1,7 @@
 // @module-tag slow
 /** Whatever a cluster of up to twelve nodes runs, nothing overlaps, every node is in sight, and every task is drawn or counted. */
 import { i18n } from '@lingui/core';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { testCluster } from '../../../../testing/fixtures/ui/overview.ts';
 import * as english from '../../../../testing/fixtures/ui/overview-picture.ts';

@@ -89,7 +89,7 @@ function drawTexts(
 /** Paints a card's tiles. For speed, equal neighbours share a style and, without gaps, one rectangle per row. */
 function drawTiles(frame: PaintContext, { tiles }: MapNode, plan: CardPlan): void {
   const { ctx, service } = frame;
-  for (let index = 0; index < tiles.length; ) {
+  for (let index = 0; index < tiles.length;) {
     const { look, hueIndex, outdated, serviceId } = tiles[index]!;
     const usual = tileStyle(tiles[index]!, frame, plan.size);
     const style = frame.scene.shown.followed ? { ...usual, ink: 'transparent', stateInk: 'transparent' } : usual;

@@ -3,7 +3,6 @@
  * their service's name or, if even those do not fit, counts such as "web ×12". Boxes are in diagram pixels.
  */
 import { plural, t } from '@lingui/core/macro';
-import { groupBy } from '../../../../lib/group-by.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { firstThatFits, rulerOf } from '../../canvas/fit-text.ts';
 import type { Measure } from '../../canvas/geometry.ts';
@@ -77,7 +76,7 @@ export function squareTiles(
     const keyOf = (tile: Tile): string =>
       standsAlone(tile) || !tile.initial ? tile.ref : `${serviceLabelOf(tile)} ${tile.hueIndex} ${isReplaced(tile)}`;
     // Lone tasks come before groups, and replicas before replaced tasks.
-    const groups = [...groupBy(tiles, keyOf).values()].sort(
+    const groups = [...Map.groupBy(tiles, keyOf).values()].sort(
       (a, b) =>
         Number(a.length > 1) - Number(b.length > 1) ||
         Number(isReplaced(a[0]!)) - Number(isReplaced(b[0]!)) ||
@@ -175,7 +174,7 @@ export function countedTiles(tiles: readonly Tile[], area: Area, keepsName: Keep
     if (keepsName(tile)) return 0;
     return tile.look === 'running' || isReplaced(tile) ? 2 : 1;
   };
-  const groups = [...groupBy(tiles, (tile) => (keepsName(tile) ? tile.ref : countGroupKey(tile))).values()].sort(
+  const groups = [...Map.groupBy(tiles, (tile) => (keepsName(tile) ? tile.ref : countGroupKey(tile))).values()].sort(
     (a, b) => rankOf(a[0]!) - rankOf(b[0]!) || b.length - a.length,
   );
   const variants = groups.map((group) =>

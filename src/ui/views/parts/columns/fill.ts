@@ -1,5 +1,4 @@
 /** Chooses the size of the tiles (task boxes) in each node's card, and keeps the sizes consistent between cards. */
-import { groupBy } from '../../../../lib/group-by.ts';
 import type { Tile } from '../tile.ts';
 import { countedTiles, type Heading, namedRows, squareTiles } from './crowded-tiles.ts';
 import { namedColumn, namedLayouts, type PlacedTile, type TileArea } from './tiles.ts';
@@ -33,7 +32,7 @@ function limitsSize(other: CardContent, step: number, node: CardContent): boolea
   const isOtherSomewhatFuller = otherCount > count && otherCount <= 3 * count;
   if (step <= SIZE_STEP.squares && isOtherSomewhatFuller) return true;
   const replicatedServices = ({ tiles }: CardContent): (string | null)[] =>
-    [...groupBy(tiles, ({ serviceId }) => serviceId)].flatMap(([id, all]) => (id && all.length > 1 ? id : []));
+    [...Map.groupBy(tiles, ({ serviceId }) => serviceId)].flatMap(([id, all]) => (id && all.length > 1 ? id : []));
   return step >= SIZE_STEP.squares && replicatedServices(other).some((id) => replicatedServices(node).includes(id));
 }
 

@@ -3,7 +3,6 @@
  * columns, or rows in a sideways diagram. Beside each track run the rails, the lines that link tiles to their networks.
  * Boxes are in diagram pixels.
  */
-import { groupBy } from '../../../../lib/group-by.ts';
 import type { Box } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';
 import { LINE_HEIGHT, QUEUE, TILE_SIZES } from '../sizes.ts';
@@ -80,7 +79,7 @@ function layOutInTracks(
     const h = height + (tile.details ? tile.details.length * LINE_HEIGHT + 2 : 0);
     return { tile, h, row: isSideways ? track : indexInTrack, column: isSideways ? indexInTrack : track };
   });
-  const gridRows = [...groupBy(cells, ({ row }) => row).values()].map((line) => ({
+  const gridRows = [...Map.groupBy(cells, ({ row }) => row).values()].map((line) => ({
     h: Math.max(...line.map(({ h }) => h)),
     hasQueue: withExtras && line.some(({ tile }) => tile.load === 'server'),
   }));
