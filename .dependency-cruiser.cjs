@@ -134,10 +134,10 @@ module.exports = {
       to: { path: '^src/ui/features/', pathNot: '^src/ui/features/$1/' },
     },
     {
-      name: 'views-share-only-canvas-and-parts',
+      name: 'views-import-only-shared-and-parts',
       severity: 'error',
       from: { path: '^src/ui/views/([^/]+)/' },
-      to: { path: '^src/ui/views/', pathNot: '^src/ui/views/($1|canvas|parts)/' },
+      to: { path: '^src/ui/views/', pathNot: '^src/ui/views/($1|shared|parts)/' },
     },
     {
       name: 'ui-runs-no-simulation',

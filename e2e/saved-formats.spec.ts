@@ -142,10 +142,10 @@ for (const sample of savedSamples) {
     await openers[sample.kind](swarm, sample);
     await expect.poll(async () => (await swarm.snapshot()).now / 1e6).toBe(facts.seconds);
     await swarm.painted();
-    const { [SAVED_VIEW_KEY]: lens, marks = [] } = JSON.parse(
+    const { [SAVED_VIEW_KEY]: view, marks = [] } = JSON.parse(
       (await page.evaluate(() => window.swarmscope.share())).file,
     );
-    expect(lens).toBe(facts[SAVED_VIEW_KEY]);
+    expect(view).toBe(facts[SAVED_VIEW_KEY]);
     expect(marks.map(({ at, name }) => `${at / 1e6} ${name}`)).toEqual(facts.bookmarks);
     expect((await page.evaluate(() => window.swarmscope.branches())).length).toBeGreaterThanOrEqual(
       facts.branches ?? 1,

@@ -393,7 +393,7 @@ export const CALLS = {
    * that someone else wrote, and `needed` names the private values whose placeholders change what happens.
    */
   share: call({
-    lens: text,
+    view: text,
     marks: v.optional(marks),
     privateValues: keptValues,
     published: v.optional(v.unknown()),
@@ -425,7 +425,7 @@ export const CALLS = {
     clients: v.optional(typed<OpeningClients>(v.union([flag, v.literal('visitors')]))),
   }).answers<{
     failure: string | null;
-    lens: string | null;
+    view: string | null;
     hash: string;
     marks?: readonly SavedBookmark[];
     screen?: SharedScreen | undefined;

@@ -26,12 +26,12 @@ describe('a lesson file', () => {
       solution: ['!power-off node1', 'wait 30'],
     };
     expect(readLesson(file({ steps: [{ ...full, [SAVED_VIEW_KEY]: 'raft' }] }), 'own-a').steps).toEqual([
-      { ...full, lens: 'raft' },
+      { ...full, view: 'raft' },
     ]);
   });
 
   it('survives a round trip', () => {
-    const lesson: Lesson = { ...readLesson(withCheck({ leader: 'node1' }), 'own-a'), lens: 'raft', moment: '1.abc' };
+    const lesson: Lesson = { ...readLesson(withCheck({ leader: 'node1' }), 'own-a'), view: 'raft', moment: '1.abc' };
     expect(readLesson(writeLesson(lesson), 'own-a')).toEqual(lesson);
   });
 

@@ -10,16 +10,16 @@ import { BadLesson } from './markdown/mistake.ts';
 import { isMove } from './move.ts';
 
 /** Returns the contents of the lesson's file. */
-export function writeLesson({ fileId, title, about, start, moment, lens, steps }: Omit<Lesson, 'id'>): string {
+export function writeLesson({ fileId, title, about, start, moment, view, steps }: Omit<Lesson, 'id'>): string {
   const startFields = moment === undefined ? { start: start.name } : { moment };
-  const savedSteps = steps.map(({ lens, ...step }) => ({ ...step, [SAVED_VIEW_KEY]: lens }));
+  const savedSteps = steps.map(({ view, ...step }) => ({ ...step, [SAVED_VIEW_KEY]: view }));
   const file = {
     swarmscopeLesson: 1,
     id: fileId,
     title,
     about,
     ...startFields,
-    [SAVED_VIEW_KEY]: lens,
+    [SAVED_VIEW_KEY]: view,
     steps: savedSteps,
   };
   return JSON.stringify(file, null, 2);
@@ -37,7 +37,7 @@ export function readLesson(text: string, id: string, isDraft = false): Lesson {
     about,
     start: name,
     moment,
-    [SAVED_VIEW_KEY]: lens,
+    [SAVED_VIEW_KEY]: view,
     steps,
   } = parse(lessonSchema, file, '');
   if (steps.length === 0) throw new BadLesson(t`This lesson has no steps.`);
@@ -51,7 +51,7 @@ export function readLesson(text: string, id: string, isDraft = false): Lesson {
     about,
     start,
     ...(moment !== undefined && { moment }),
-    ...(lens && { lens }),
+    ...(view && { view }),
     steps: steps.map((step, index) => readStep(step, t`Step ${index + 1}`, isDraft)),
   };
 }
@@ -73,7 +73,7 @@ function readStep(value: unknown, where: string, isDraft: boolean): Step {
     hints,
     predict,
     solution,
-    [SAVED_VIEW_KEY]: lens,
+    [SAVED_VIEW_KEY]: view,
   } = parse(stepSchema, value, where);
   const invalidButton = firstInvalidButton(text) ?? solution?.find((move) => !isMove(move));
   if (!isDraft && invalidButton !== undefined)
@@ -86,7 +86,7 @@ function readStep(value: unknown, where: string, isDraft: boolean): Step {
     ...(hints?.length && { hints }),
     ...(predict && { predict }),
     ...(solution && { solution }),
-    ...(lens && { lens }),
+    ...(view && { view }),
   };
 }
 

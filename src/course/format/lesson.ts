@@ -39,7 +39,7 @@ export interface Lesson {
   moment?: string;
   /** Actions that run before the first step. */
   setup?: readonly string[];
-  lens?: LessonView;
+  view?: LessonView;
   /** Each step builds on all that the earlier ones have done. A kept lecture is such a lesson. */
   isLecture?: true;
   /** Like `hide` in every step. */
@@ -77,7 +77,7 @@ export interface Step {
   /** Actions in the syntax of buttons. The default is the buttons of the text, in order. */
   solution?: readonly string[];
   /** The view that this step switches to. */
-  lens?: LessonView;
+  view?: LessonView;
   /** A different way to meet the goals. Only checked, never shown. */
   alternative?: readonly string[];
   /** Mistakes and cheats, none of which may meet the goals. Only checked, never shown. */

@@ -35,9 +35,9 @@ export function hiddenParts(lesson: Lesson, index: number, networks: readonly st
   if (!step || !hasKnownLanguage(lesson)) return [];
   const unwanted = [...(lesson.hide ?? []), ...(step.hide ?? [])];
   const stepsSoFar = lesson.steps.slice(0, index + 1);
-  const views = new Set(stepsSoFar.map(({ lens }, at) => lens ?? (at === 0 ? (lesson.lens ?? 'cluster') : null)));
+  const views = new Set(stepsSoFar.map(({ view }, at) => view ?? (at === 0 ? (lesson.view ?? 'cluster') : null)));
   views.delete(null);
-  const view = stepsSoFar.findLast(({ lens }) => lens)?.lens ?? lesson.lens;
+  const view = stepsSoFar.findLast(({ view }) => view)?.view ?? lesson.view;
   const isAboutRequests = step.follow === true || (view === 'network' && step.goals !== undefined);
   const earlier = stepsSoFar.flatMap((one) => neededParts(one, networks));
   // These parts are shown unless the lesson hides them. Those that the step needs are shown in any case.
@@ -78,8 +78,8 @@ function neededParts(step: Step, networks: readonly string[]): PagePart[] {
 const partsIf = (condition: boolean, ...parts: PagePart[]): PagePart[] => (condition ? parts : []);
 
 function usesCluster(step: Step): boolean {
-  const { goals, kind, lens, panels, url, spotlight, draw, follow } = step;
-  return movesOf(step).length > 0 || [goals, kind, lens, panels, url, spotlight, draw, follow].some(Boolean);
+  const { goals, kind, view, panels, url, spotlight, draw, follow } = step;
+  return movesOf(step).length > 0 || [goals, kind, view, panels, url, spotlight, draw, follow].some(Boolean);
 }
 
 function settingParts({ panels = [], url, time, draw = {}, follow = false }: Step): PagePart[] {

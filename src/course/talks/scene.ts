@@ -38,13 +38,13 @@ export function sceneMoves(step: Step): Move[] {
 
 /** Returns the view and the Raft panel of a step. Both last until a later step chooses others. */
 export function sceneView(
-  { lens, steps }: Scene,
+  { view, steps }: Scene,
   index: number,
-): { view: NonNullable<Scene['lens']>; raftPanel: 'log' | 'messages' } {
+): { view: NonNullable<Scene['view']>; raftPanel: 'log' | 'messages' } {
   const soFar = steps.slice(0, index + 1);
   const panels = soFar.flatMap((step) => step.panels ?? []);
   return {
-    view: soFar.findLast((step) => step.lens)?.lens ?? lens ?? 'cluster',
+    view: soFar.findLast((step) => step.view)?.view ?? view ?? 'cluster',
     raftPanel: panels.findLast((panel) => panel === 'log' || panel === 'messages') ?? 'messages',
   };
 }

@@ -34,7 +34,7 @@ test('outages are found within one advance, and stay true in the past, on a bran
   expect(election.from).toBe(killedAt);
   expect(Math.abs(election.to! - electedAt)).toBeLessThanOrEqual(SECOND);
 
-  const { file } = await tab.call({ call: 'share', lens: 'cluster' });
+  const { file } = await tab.call({ call: 'share', view: 'cluster' });
   const reopened = new Tab(new Disk());
   await reopened.call({ call: 'open', moment: { file } });
   expect(kindsOf(await outagesIn(reopened)).sort()).toEqual(kindsOf(outages).sort());

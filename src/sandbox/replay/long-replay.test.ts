@@ -25,7 +25,7 @@ async function saved(
   await tab.call({ call: 'load', start: scenario, paused: true });
   await tab.call({ call: 'advance', seconds: SECONDS });
   await tab.call({ call: 'keep' });
-  const { link, file, hash } = await tab.call({ call: 'share', lens: 'cluster' });
+  const { link, file, hash } = await tab.call({ call: 'share', view: 'cluster' });
   const id = tab.id!;
   const changed = JSON.stringify({ ...JSON.parse(file), executed: 1 });
   const sources = {
@@ -78,13 +78,13 @@ describe.each(WAYS)('a long %s', (way) => {
     const tab = new Tab(disk);
     await tab.call({ call: 'load', start, paused: true });
     await tab.call({ call: 'run', host: 'node1', command: 'docker config create mine /etc/hostname' });
-    const own = await tab.call({ call: 'share', lens: 'cluster' });
+    const own = await tab.call({ call: 'share', view: 'cluster' });
     tab.msPerReading = 60_000;
     const moment = sources[way]!;
     const opened = await cancelling(tab).call({ call: 'open', moment, otherwise: start });
     expect(opened).toMatchObject({ cancelled: moment, keepsCluster: true });
     expect(reportsOf(tab).at(-1)).toBeNull();
-    expect(await tab.call({ call: 'share', lens: 'cluster' })).toEqual(own);
+    expect(await tab.call({ call: 'share', view: 'cluster' })).toEqual(own);
   });
 });
 

@@ -52,6 +52,6 @@ async function record(start: string, visitors: boolean, hours: number): Promise<
   await call({ call: 'load-start', order: { ...ambientOrder(DEFAULT_CLIENT_RATE), visitors } });
   await call({ call: 'advance', seconds: hours * 3600 });
   const megabytes = heapMegabytes() - bare;
-  const { link } = await call({ call: 'share', lens: 'cluster' });
+  const { link } = await call({ call: 'share', view: 'cluster' });
   return { link, megabytes };
 }

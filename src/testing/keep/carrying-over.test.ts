@@ -16,7 +16,7 @@ const titlesOf = ({ draft }: Kept): string[] =>
   draft.chapters.map(({ title, isTicked }) => (isTicked ? title : `(${title})`));
 const commandsOf = ({ draft }: Kept): string[] =>
   draft.chapters.flatMap(({ moves, isTicked }) => (isTicked ? moves.filter((move) => !move.startsWith('wait')) : []));
-const share = { call: 'share', lens: 'cluster' } as const;
+const share = { call: 'share', view: 'cluster' } as const;
 
 test('each version of a file, brackets, and lines that continue', async () => {
   const teacher = await Teacher.at('1+2');
@@ -112,7 +112,7 @@ test('clicks, the Browser, a followed request, the view and a What if', async ()
   const [, browser, request, failure, whatIf] = kept.lesson.steps;
   expect(browser!.url).toBe('http://node2/');
   expect([request!.follow, buttonsOf(request!)[0]]).toEqual([true, { kind: 'request', host: 'node4', port: 80 }]);
-  expect(failure).toMatchObject({ lens: 'raft', show: ['managers', 'caption'] });
+  expect(failure).toMatchObject({ view: 'raft', show: ['managers', 'caption'] });
   expect(whatIf!.predict).toMatchObject({ because: 'By far.', experiment: { setting: 'heartbeat', value: '1' } });
   // The ten minutes of talking are left out.
   expect(kept.replay.chapters.at(-1)!.ended.at).toBeLessThan(180e6);

@@ -22,10 +22,10 @@ const NAMES: Record<string, Record<LessonView, RegExp>> = {
   },
 };
 
-function silentChanges({ id, lens, steps }: Lesson, names: Record<LessonView, RegExp>): string[] {
+function silentChanges({ id, view, steps }: Lesson, names: Record<LessonView, RegExp>): string[] {
   return steps.flatMap((step, index) => {
-    const before = steps.slice(0, index).findLast((one) => one.lens)?.lens ?? lens ?? 'cluster';
-    if (index === 0 || !step.lens || step.lens === before) return [];
+    const before = steps.slice(0, index).findLast((one) => one.view)?.view ?? view ?? 'cluster';
+    if (index === 0 || !step.view || step.view === before) return [];
     // The text after a question appears only when it is answered.
     const blocks = blocksOf(step);
     const shown = step.predict
@@ -34,7 +34,7 @@ function silentChanges({ id, lens, steps }: Lesson, names: Record<LessonView, Re
           blocks.findIndex(({ kind }) => kind === 'question'),
         )
       : blocks;
-    return names[step.lens].test(shown.flatMap(textsOf).map(plainText).join(' ')) ? [] : `${id}: ${step.title}`;
+    return names[step.view].test(shown.flatMap(textsOf).map(plainText).join(' ')) ? [] : `${id}: ${step.title}`;
   });
 }
 

@@ -55,7 +55,7 @@ test('only the rule holds the commit back, and rewinding restores it', async () 
 test('a shared link has the loss, which breaks an invariant without being a bug', async () => {
   const [call, other] = [await figure8(), connect()];
   await play(call, ...LOSE);
-  const { link } = await call({ call: 'share', lens: 'raft' });
+  const { link } = await call({ call: 'share', view: 'raft' });
   expect(await other({ call: 'open', moment: { link } })).toMatchObject({ replay: { match: 'exact' } });
   const snapshot = await snapshotOf(other);
   expect(snapshot.unsafeCommits).toMatchObject(LOST);

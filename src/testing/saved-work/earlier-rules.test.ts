@@ -34,7 +34,7 @@ test('connections that now last end as they did in earlier work, also after it i
     const run = async (command) => (await call({ call: 'run', host: 'node1', command })).result.screen;
     expect(await run('docker service logs shop 2>&1 | grep Bench | cut -c1-6 | sort -u | wc -l')).toMatch(/\b3\b/);
     expect(await run('docker logs slow 2>&1')).not.toContain('GET /');
-    ({ file } = await call({ call: 'share', lens: 'overview' }));
+    ({ file } = await call({ call: 'share', view: 'overview' }));
   }
 });
 
@@ -47,7 +47,7 @@ test('programs that cannot start ran in earlier work, and fail once it is contin
   expect((await run(replicas)).trim()).toBe('1/1');
   await run('docker rm -f $(docker ps -q); sleep 40');
   expect((await run(replicas)).trim()).toBe('0/1');
-  const { file } = await call({ call: 'share', lens: 'overview' });
+  const { file } = await call({ call: 'share', view: 'overview' });
   expect(await connect()({ call: 'open', moment: { file } })).toMatchObject(EXACT);
 });
 
@@ -58,7 +58,7 @@ test.each<[string, (call: Call) => Promise<unknown>]>([
     'after Undo has cut into its past',
     async (call) => {
       await call({ call: 'fault', fault: { kind: 'power-off', machine: 'node5' } });
-      const { file } = await call({ call: 'share', lens: 'overview' });
+      const { file } = await call({ call: 'share', view: 'overview' });
       const session = JSON.parse(file);
       const inputs = session.inputs.filter(({ kind }) => kind !== 'rules');
       await opened(JSON.stringify({ ...session, inputs }), call);
@@ -69,7 +69,7 @@ test.each<[string, (call: Call) => Promise<unknown>]>([
   const call = await opened(OF_1_2_0);
   await move(call);
   expect(await statusDuringStop(call)).toBe('200');
-  const { file, link } = await call({ call: 'share', lens: 'overview' });
+  const { file, link } = await call({ call: 'share', view: 'overview' });
   for (const moment of [{ file }, { link }]) expect(await connect()({ call: 'open', moment })).toMatchObject(EXACT);
 });
 
@@ -125,7 +125,7 @@ test.each([
   const call = connect();
   await call({ call: 'load', start: { ...scenarioNamed('1+0'), earlier: [rule] }, paused: true });
   await call({ call: 'run', host: 'node1', command: `${command}; sleep 20` });
-  const { file } = await call({ call: 'share', lens: 'overview', privateValues: true });
+  const { file } = await call({ call: 'share', view: 'overview', privateValues: true });
   expect(await connect()({ call: 'open', moment: { file } })).toMatchObject(EXACT);
   const without = JSON.stringify({ ...JSON.parse(file), earlier: [] });
   const { replay } = await connect()({ call: 'open', moment: { file: without } });

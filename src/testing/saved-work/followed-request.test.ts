@@ -11,7 +11,7 @@ const linkToCopy = sample('followed-copy');
 
 test('a link opens at its place in the story of a request', async () => {
   const call = connect();
-  expect(await call({ call: 'open', moment: { link } })).toMatchObject({ failure: null, lens: 'application' });
+  expect(await call({ call: 'open', moment: { link } })).toMatchObject({ failure: null, view: 'application' });
   expect(await call({ call: 'moment' })).toMatchObject({ storyMs: 14_000 });
   expect((await call({ call: 'snapshot' })).snapshot.followed.exchanges[0].request).toBe('POST / vote=a');
 });

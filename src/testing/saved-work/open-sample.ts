@@ -29,7 +29,7 @@ function connectWithStorage(dump: string): Call {
 export async function openSample(sample: SavedSample): Promise<ClusterFacts> {
   const call = sample.kind === 'storage' ? connectWithStorage(sample.text) : connect();
   const opened = await call({ call: 'open', moment: momentOf(sample) });
-  expect(opened).toMatchObject({ failure: null, lens: sample.facts[SAVED_VIEW_KEY] });
+  expect(opened).toMatchObject({ failure: null, view: sample.facts[SAVED_VIEW_KEY] });
   const { snapshot } = await call({ call: 'snapshot' });
   const { says: _, ...shown } = sample.shown ?? {};
   expect(shownFacts(snapshot)).toMatchObject(shown);

@@ -11,7 +11,7 @@ test('a prebuilt cluster reopens exactly after a restart and a scale', async () 
   await call({ call: 'load', start: { ...scenarioOfSize(6, 24), prebuilt: true, subnetSize: 20 }, paused: true });
   await call({ call: 'run', host: 'node6', command: 'sudo systemctl restart docker' });
   await call({ call: 'run', host: 'node1', command: 'docker service scale web=30' });
-  const { link } = await call({ call: 'share', lens: 'overview' });
+  const { link } = await call({ call: 'share', view: 'overview' });
 
   const reopened = connect();
   expect(await reopened({ call: 'open', moment: { link } })).toMatchObject({
@@ -31,7 +31,7 @@ test('a mixed cluster of an earlier engine is formed as it was then', async () =
 test('saved work may start from the largest scenario', async () => {
   const call = connect();
   await call({ call: 'load', start: '1x1', paused: true });
-  const saved = await decodeLink((await call({ call: 'share', lens: 'overview' })).link);
+  const saved = await decodeLink((await call({ call: 'share', view: 'overview' })).link);
   const start = scenarioOfSize(1000, maxTasks);
   expect(validateSession({ ...saved, start }).start).toEqual(start);
 });

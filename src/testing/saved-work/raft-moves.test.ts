@@ -69,7 +69,7 @@ test('the branches of 50 undone moves come back from a link, a file and the auto
   await play(call, ...ELECTIONS);
   const table = await tableOf(call);
   for (let count = 1; count < 50; count++) await play(call, 'raft-deliver-all', 'undo');
-  const { link, file } = await call({ call: 'share', lens: 'raft' });
+  const { link, file } = await call({ call: 'share', view: 'raft' });
   for (const moment of [{ link }, { file }, { kept: [tab.id] }]) {
     const other = new Tab(disk);
     expect(await other.call({ call: 'open', moment })).toMatchObject({ failure: null, replay: { match: 'exact' } });
@@ -98,7 +98,7 @@ test('a command can make a move while the driver advances', async () => {
   const command = 'sleep 1; docker-machine kill node2; docker-machine start node2; sleep 1';
   expect((await call({ call: 'run', host: 'node4', command })).result.exit).toBe(0);
   const other = connect();
-  const { link } = await call({ call: 'share', lens: 'raft' });
+  const { link } = await call({ call: 'share', view: 'raft' });
   expect(await other({ call: 'open', moment: { link } })).toMatchObject({ replay: { match: 'exact' } });
   expect(await tableOf(other)).toEqual({ ...(await tableOf(call)), moves: 2 });
 });

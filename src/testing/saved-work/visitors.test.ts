@@ -19,7 +19,7 @@ test("opening with visitors is not the user's work, and cannot be undone", async
   await call({ call: 'advance', seconds: 5 });
   expect(await call({ call: 'undo', floor: 0 })).toMatchObject({ action: null });
   expect((await call({ call: 'snapshot' })).snapshot.visitors.mode).toBe('visiting');
-  const { link } = await call({ call: 'share', lens: 'cluster' });
+  const { link } = await call({ call: 'share', view: 'cluster' });
   expect(await isUnused({ link })).toBe(true);
 });
 

@@ -83,7 +83,7 @@ describe.each(['en', ...completeLanguages])('in %s', (language) => {
 
   test('a scene in the Overview shows the same layers as in English', () => {
     const partsOf = (all: Scene[]) =>
-      all.filter(({ lens }) => lens !== 'raft').map((scene) => [scene.id, shownParts(scene)]);
+      all.filter(({ view }) => view !== 'raft').map((scene) => [scene.id, shownParts(scene)]);
     expect(partsOf(shippedScenes(language))).toEqual(partsOf(scenes));
   });
 

@@ -51,7 +51,7 @@ class WalkedTab extends BareTab implements WalkedPage {
         link.close();
         resolve(clusterIn(message.result));
       });
-      if (link) link.receive({ type: 'call', id: 1, call: { call: 'share', lens: 'cluster' } });
+      if (link) link.receive({ type: 'call', id: 1, call: { call: 'share', view: 'cluster' } });
       else resolve(null);
     });
     const cluster = clusterIn(await this.script('share'));

@@ -50,7 +50,7 @@ const AFTER_PAINT = [
   'src/ui/state/heartbeats.ts',
 ];
 /** The same holds for this, but it has its own chunk, and its own notice if that fails. */
-const OVERLAYS = 'src/ui/views/canvas/tools/view-overlays.tsx';
+const OVERLAYS = 'src/ui/views/shared/tools/view-overlays.tsx';
 const PLAYER = /\/src\/ui\/player\/(?!controls|search)/;
 
 /**

@@ -46,7 +46,7 @@ function sheetOf(session: SharedSession): unknown {
 /** Called once before the page connects to the worker, which may already have opened the session in the URL. */
 export function startSharing(): void {
   // The worker has tried to open a session. `outcome` is set if that was an autosave, and `marks` are bookmarks.
-  onSession(({ failure, lens: view, marks, kept: outcome, replay, rescued = [], cancelled, keepsCluster, screen }) => {
+  onSession(({ failure, view, marks, kept: outcome, replay, rescued = [], cancelled, keepsCluster, screen }) => {
     // `cancelled` is the link, file or autosave whose opening the user has cancelled.
     const source = cancelled && canReopenAlone(cancelled) ? cancelled : null;
     reportOpened({
@@ -139,7 +139,7 @@ export async function shareCurrentState(options?: { privateValues?: KeptValues }
   const privateValues = options?.privateValues === 'needed' ? 'needed' : options?.privateValues === true;
   const { link, file, at, hash, contents, needed } = await call({
     call: 'share',
-    lens: view,
+    view,
     marks: exportBookmarks(),
     privateValues,
     published: publishedTexts(),

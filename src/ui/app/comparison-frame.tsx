@@ -25,7 +25,7 @@ const ActionMenu = lazyWithRetry(() => import('../actions/action-menu.tsx'));
 const controls: FrameControls = {
   call,
   send,
-  exports: () => retrying(() => import('../views/canvas/export/side-exports.ts')),
+  exports: () => retrying(() => import('../views/shared/export/side-exports.ts')),
 };
 
 export default function Frame() {

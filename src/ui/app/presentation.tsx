@@ -23,7 +23,7 @@ import { useZoom } from '../state/hooks.ts';
 import { useLayers } from '../state/layers.ts';
 import { changeSettings } from '../state/settings.ts';
 import { useStories } from '../state/stories.ts';
-import LayerSwitches from '../views/canvas/tools/layer-switches.tsx';
+import LayerSwitches from '../views/shared/tools/layer-switches.tsx';
 import { FloatingPanel, useHasFloatingPanel } from './floating-panel.tsx';
 import { LazyPanel } from './lazy-panel.tsx';
 import { ComparePanel, PresenterBar, SheetPanel } from './lazy-parts.ts';

@@ -15,7 +15,7 @@ import { waitForClusterState } from '../state/first-paint.ts';
 import { afterSetup } from '../state/setup-hold.ts';
 import { virtualNow } from '../state/virtual-now.ts';
 import { call, causeFault, loadScenario, requestPlayback } from '../state/worker-client.ts';
-import { untilPainted } from '../views/canvas/painted.ts';
+import { untilPainted } from '../views/shared/painted.ts';
 import { noteScript } from './unattended.ts';
 
 export interface Swarmscope extends Scripting {

@@ -19,10 +19,10 @@ import { useGuide } from '../state/guide.ts';
 import { useIsProjected, useLayers } from '../state/layers.ts';
 import { showControlsOnDemand } from '../state/on-demand-controls.ts';
 import { hasOwnWorker, send } from '../state/worker-client.ts';
-import { ScrollCue } from '../views/canvas/scroll-cue.tsx';
-import CutStrip, { useHasUndrawnCuts } from '../views/canvas/tools/cut-strip.tsx';
-import ToolsMenu from '../views/canvas/tools/tools-menu.tsx';
 import { Overview } from '../views/overview/overview-view.tsx';
+import { ScrollCue } from '../views/shared/scroll-cue.tsx';
+import CutStrip, { useHasUndrawnCuts } from '../views/shared/tools/cut-strip.tsx';
+import ToolsMenu from '../views/shared/tools/tools-menu.tsx';
 import { LazyPanel } from './lazy-panel.tsx';
 import { ApplicationView, NetworkView, ProblemList, RaftView, SceneBand, SchedulerView, Slide } from './lazy-parts.ts';
 import { prefetchTime } from './prefetch-time.ts';
@@ -31,9 +31,9 @@ import '../look/projector.css';
 
 const WatchedCaption = lazyWithRetry(() => import('../features/caption/watched-caption.tsx'));
 const SideBySide = lazyWithRetry(() => import('../features/comparison/side-by-side.tsx'));
-const ViewOverlays = lazyAfter(firstPaint, () => import('../views/canvas/tools/view-overlays.tsx'));
+const ViewOverlays = lazyAfter(firstPaint, () => import('../views/shared/tools/view-overlays.tsx'));
 const ServiceChips = lazyWithRetry(() => import('../views/overview/sidebar/service-chips.tsx'));
-const GoalFlags = lazyWithRetry(() => import('../views/canvas/goals/goal-flags.tsx'));
+const GoalFlags = lazyWithRetry(() => import('../views/shared/goals/goal-flags.tsx'));
 
 export function ViewOrComparison() {
   const isComparing = useComparison((state) => state.active !== null);

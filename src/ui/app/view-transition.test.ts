@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ObjectShape } from '../views/canvas/objects/view-shapes.ts';
+import type { ObjectShape } from '../views/shared/objects/view-shapes.ts';
 import { interpolateShape } from './view-transition.ts';
 
 const card: ObjectShape = {

@@ -6,8 +6,8 @@ import { interpolateRgb } from 'd3-interpolate';
 import type { ObjectRef } from '../../protocol/events.ts';
 import { fontUi } from '../look/palette.ts';
 import { useCluster, type ViewId } from '../state/cluster-store.ts';
-import { elementShapes } from '../views/canvas/objects/element-shapes.ts';
-import { type ObjectShape, paintedShapes, transitions } from '../views/canvas/objects/view-shapes.ts';
+import { elementShapes } from '../views/shared/objects/element-shapes.ts';
+import { type ObjectShape, paintedShapes, transitions } from '../views/shared/objects/view-shapes.ts';
 
 const DURATION_MS = 400;
 /** How long to wait for a view whose code is loading, and for a loaded one to show a node or task. */

@@ -38,7 +38,7 @@ const variants: Record<ButtonVariant, string> = {
 const sizes: Record<ButtonSize, { text: string; square: string; icon: number }> = {
   small: { text: 'h-6 gap-1 px-2 text-small', square: 'size-6', icon: 14 },
   medium: { text: 'h-8 gap-1.5 px-2.5 text-body', square: 'size-8', icon: 16 },
-  large: { text: 'h-9 gap-2 px-3.5 text-lens', square: 'size-9', icon: 18 },
+  large: { text: 'h-9 gap-2 px-3.5 text-prominent', square: 'size-9', icon: 18 },
 };
 
 export function Button(props: ButtonProps) {

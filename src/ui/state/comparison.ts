@@ -36,7 +36,7 @@ export interface ComparisonHost {
 export interface FrameControls {
   call: typeof call;
   send: typeof send;
-  /** Loads `views/canvas/export/side-exports.ts` there. */
+  /** Loads `views/shared/export/side-exports.ts` there. */
   exports(): Promise<unknown>;
 }
 
@@ -155,7 +155,7 @@ export async function sharedComparison(privateValues: KeptValues): Promise<Compa
   const { title, about, left, right } = active;
   if ('branch' in active.with) return { title, about, left, right, with: active.with };
   if (!rightControls) throw new Error(t`The other side has not loaded yet.`);
-  const { link } = await rightControls.call({ call: 'share', lens: '', privateValues });
+  const { link } = await rightControls.call({ call: 'share', view: '', privateValues });
   return { title, about, left, right, with: { link } };
 }
 

@@ -13,7 +13,7 @@ import type { Box } from '../state/geometry.ts';
 import { useWindowHeight, useWindowWidth } from '../state/hooks.ts';
 import { hostOfRef, splitRef } from '../state/rows.ts';
 import { roomBeside, setStageRoom, useStageRoom } from '../state/stage-room.ts';
-import { measureIn, type ObjectBoxes, objectBoxes, watchObjectBoxes } from './canvas/objects/object-boxes.ts';
+import { measureIn, type ObjectBoxes, objectBoxes, watchObjectBoxes } from './shared/objects/object-boxes.ts';
 
 /** The distance in pixels of the panel from one side of its positioned parent. */
 type Side = { left: number } | { right: number };

@@ -27,7 +27,7 @@ async function reopen(disk: Disk, session: SessionSource) {
   return { tab, opened: await tab.call({ call: 'open', moment: session, otherwise: start }) };
 }
 
-const share = (tab: Tab) => tab.call({ call: 'share', lens: 'cluster' });
+const share = (tab: Tab) => tab.call({ call: 'share', view: 'cluster' });
 
 describe("the shell's files", () => {
   test.each(['link', 'file', 'autosave', 'copy', 'download'] as const)('come back from a %s', async (way) => {
@@ -96,7 +96,7 @@ describe('branches', () => {
       ];
       first.saveView({ marks });
       await run(first, 'docker node ls');
-      const { link, file } = await first.call({ call: 'share', lens: 'cluster', marks });
+      const { link, file } = await first.call({ call: 'share', view: 'cluster', marks });
 
       const { tab, opened } = await reopen(
         disk,

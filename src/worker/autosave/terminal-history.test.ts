@@ -46,7 +46,7 @@ test('no link, file or download has the lines, even that of a damaged autosave',
   const tab = await afterTyping(disk, 'PASSWORD=hunter2');
   const id = tab.id!;
   expect(JSON.stringify(disk.heads.get(id))).toContain('hunter2');
-  const { file } = await tab.call({ call: 'share', lens: 'cluster', privateValues: true });
+  const { file } = await tab.call({ call: 'share', view: 'cluster', privateValues: true });
   const whole = await tab.call({ call: 'kept', ask: { text: id } });
   disk.heads.get(id)!.inputs += 1;
   const damaged = await new Tab(disk).call({ call: 'kept', ask: { text: id } });

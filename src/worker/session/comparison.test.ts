@@ -97,7 +97,7 @@ class Pages {
   /** Compares two new clusters, each of which has run for ten seconds. */
   async compareScenarios(left: Start, right: Start): Promise<void> {
     await this.call({ call: 'load', start: right, paused: true });
-    const { link } = await this.call({ call: 'share', lens: '' });
+    const { link } = await this.call({ call: 'share', view: '' });
     await this.call({ call: 'load', start: left, paused: true });
     await this.compare({ link });
     await this.call(advance(10));
@@ -116,8 +116,8 @@ class Pages {
 
   async hashes(): Promise<string[]> {
     return [
-      (await this.call({ call: 'share', lens: '' })).hash,
-      (await this.call({ call: 'share', lens: '' }, 'right')).hash,
+      (await this.call({ call: 'share', view: '' })).hash,
+      (await this.call({ call: 'share', view: '' }, 'right')).hash,
     ];
   }
 }
@@ -276,7 +276,7 @@ describe('comparing two branches', () => {
 test('a watched run of What if ends as its dot says, and leaves the cluster alone', async () => {
   const pages = await Pages.of(start(3));
   await pages.call(powerOff('node1'));
-  const before = await pages.call({ call: 'share', lens: '' });
+  const before = await pages.call({ call: 'share', view: '' });
   const question = { changes: [{ name: 'quick', lines: ['docker swarm update --dispatcher-heartbeat 1s'] }], runs: 2 };
   const { answer } = await pages.call({ call: 'what-if', question });
   const dots = [0, 1].map((variant) => ({ variant, run: 1 }));
@@ -293,5 +293,5 @@ test('a watched run of What if ends as its dot says, and leaves the cluster alon
     expect(secondsTo('manager.leader.started')).toBeCloseTo(figures.leaderless!, 2);
     expect(secondsTo('task.state')).toBeCloseTo(figures.recovered!, 1);
   }
-  expect((await pages.call({ call: 'share', lens: '' })).file).toBe(before.file);
+  expect((await pages.call({ call: 'share', view: '' })).file).toBe(before.file);
 });

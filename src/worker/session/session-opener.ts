@@ -94,10 +94,10 @@ async function openShared(context: SessionContext, from: SharedSource): Promise<
     const marks = delayBookmarks(bookmarksOf(moment), opened.delay);
     const { whatIf, compared } = moment;
     const screen = (whatIf || compared) && { screen: { whatIf, compared } };
-    return { failure: null, lens: moment[SAVED_VIEW_KEY] ?? null, hash, marks, ...screen, replay: opened.report };
+    return { failure: null, view: moment[SAVED_VIEW_KEY] ?? null, hash, marks, ...screen, replay: opened.report };
   } catch (error) {
     if (!(error instanceof InvalidSessionError)) throw error;
-    const failed: OpenResult = { failure: error.message, lens: null, hash: '' };
+    const failed: OpenResult = { failure: error.message, view: null, hash: '' };
     if (error instanceof ReplayCancelled) return { ...failed, cancelled: from };
     const rescued = listSavedFiles(files ?? readSavedFiles(error.files));
     return { ...failed, rescued };
@@ -205,6 +205,6 @@ export async function replayLinkedSide(context: SessionContext, link: string): R
 }
 
 function autosaveResult(autosave: AutosaveOutcome, hash = ''): OpenResult {
-  const lens = autosave.is === 'here' ? (autosave.view[SAVED_VIEW_KEY] ?? null) : null;
-  return { failure: null, lens, hash, kept: autosave };
+  const view = autosave.is === 'here' ? (autosave.view[SAVED_VIEW_KEY] ?? null) : null;
+  return { failure: null, view, hash, kept: autosave };
 }

@@ -33,7 +33,7 @@ async function reopen(disk, moment) {
 
 const run = async (tab, command) => (await tab.call({ call: 'run', host: 'node1', command })).result.screen;
 const kill = (tab, machine, continues) => tab.call({ call: 'fault', fault: { kind: 'power-off', machine }, continues });
-const share = (tab) => tab.call({ call: 'share', lens: 'cluster' });
+const share = (tab) => tab.call({ call: 'share', view: 'cluster' });
 const undo = async (tab, floor) => (await tab.call({ call: 'undo', floor })).action;
 const redo = async (tab) => (await tab.call({ call: 'redo' })).action;
 const off = async (tab) =>
@@ -161,7 +161,7 @@ describe('saved work', () => {
   test('both sides of a comparison come back, with the action of one side alone', async () => {
     const disk = new Disk();
     const first = await begin(disk);
-    const { link } = await first.call({ call: 'share', lens: '' });
+    const { link } = await first.call({ call: 'share', view: '' });
     await first.call({ call: 'compare', with: { link } });
     await kill(first, 'node2');
     await first.call({ call: 'compare-both', on: false });

@@ -13,7 +13,7 @@ import { Student } from '../../testing/classroom/student.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-const share = { call: 'share', lens: 'cluster' } as const;
+const share = { call: 'share', view: 'cluster' } as const;
 const create = (flags: string, command = ''): string =>
   `docker service create -d ${flags} alpine ${command || 'sleep 9999'}`;
 

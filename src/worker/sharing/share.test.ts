@@ -80,7 +80,7 @@ async function eventful(): Promise<Page> {
   return page;
 }
 
-const share = (page: Page) => page.call({ call: 'share', lens: 'raft' });
+const share = (page: Page) => page.call({ call: 'share', view: 'raft' });
 
 describe('a shared session', () => {
   test.each(['link', 'file'] as const)(
@@ -91,7 +91,7 @@ describe('a shared session', () => {
       const there = new Page();
       const moment = way === 'link' ? { link: shared.link } : { file: shared.file };
       const opened = await there.call({ call: 'open', moment });
-      expect(opened).toMatchObject({ failure: null, lens: 'raft', hash: shared.hash });
+      expect(opened).toMatchObject({ failure: null, view: 'raft', hash: shared.hash });
       const { snapshot } = await there.call({ call: 'snapshot' });
       expect(snapshot).toEqual((await here.call({ call: 'snapshot' })).snapshot);
       for (const page of [here, there]) await page.call({ call: 'advance', seconds: 20 });
@@ -118,7 +118,7 @@ describe('a shared session', () => {
     const here = await eventful();
     const before = { at: 12_000_000, name: 'before the storm' };
     const marks = [before, { at: 900_000_000, name: 'never seen' }];
-    const { link } = await here.call({ call: 'share', lens: '', marks });
+    const { link } = await here.call({ call: 'share', view: '', marks });
     expect(await new Page().call({ call: 'open', moment: { link } })).toMatchObject({ failure: null, marks: [before] });
   });
 
@@ -309,7 +309,7 @@ test('a host that a fault created keeps its files and its network in saved work,
   const { now } = await first.call<'moment'>({ call: 'moment' });
   await first.call({ call: 'advance', seconds: 1 });
   await first.call({ call: 'fault', fault: { kind: 'machine-remove', machine: 'gone' } });
-  const { file } = await first.call<'share'>({ call: 'share', lens: 'overview' });
+  const { file } = await first.call<'share'>({ call: 'share', view: 'overview' });
   await second.call({ call: 'open', moment: { file } });
   second.pause();
   expect((await run(second, 'kept', 'cat note')).screen).toBe('mine');

@@ -27,14 +27,14 @@ export async function share(
 ): Promise<AnswerOf<'share'>> {
   const { maskSession } = await loadMasking();
   const { travel, start, files } = loaded;
-  const { lens, marks = [], screen: { whatIf, compared } = {} } = call;
+  const { view, marks = [], screen: { whatIf, compared } = {} } = call;
   const { recording } = travel.branch;
   if (!recording.complete) throw new CallError(t`this cluster's history is too long to share`);
   const saved = saveSession(start, travel);
   const { at, hash } = saved;
   const whole: SavedSession = {
     ...withBookmarks(saved, marks, travel.branch.id),
-    [SAVED_VIEW_KEY]: lens,
+    [SAVED_VIEW_KEY]: view,
     ...(followed && { followed }),
     ...(whatIf && { whatIf }),
     ...(Object.keys(files).length > 0 && { files }),

@@ -7,7 +7,7 @@ import { openStack } from '../../testing/fixtures/tested-stack.ts';
 vi.setConfig({ testTimeout: 120_000 });
 
 const nodes = { managers: 1, workers: 0 };
-const share = { call: 'share', lens: 'cluster' } as const;
+const share = { call: 'share', view: 'cluster' } as const;
 
 /** Also looks into the base64 of secrets and configs. */
 const leaksIn = (json: string): string[] =>

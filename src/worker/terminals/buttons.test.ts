@@ -190,7 +190,7 @@ describe('ambient clients', () => {
     expect(network?.loads).toMatchObject([{ perSecond: 20 }]);
     expect((await page.clientsAfter(10)).failed).toBe(network?.loads[0]?.failed);
     expect(network?.loads[0]?.targets).toHaveLength(12);
-    const { file, hash } = await page.call<'share'>({ call: 'share', lens: 'cluster' });
+    const { file, hash } = await page.call<'share'>({ call: 'share', view: 'cluster' });
     expect(await new Page().call<'open'>({ call: 'open', moment: { file } })).toMatchObject({ failure: null, hash });
   });
 

@@ -96,7 +96,7 @@ function readAttempt(
     start: { ...start, ...(Object.keys(files).length > 0 && { files }), ...(images && { standIns: images }) },
     ...(minutes !== undefined && { minutes }),
     ...(moment !== undefined && { moment }),
-    ...(view && { lens: view }),
+    ...(view && { view }),
     ...(settings.lecture && { isLecture: true }),
     ...(hide && { hide }),
     ...(setup.length > 0 && { setup }),

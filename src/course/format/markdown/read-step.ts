@@ -15,7 +15,7 @@ type Reader = (block: Located<Tokens.Code>, hosts: KnownHosts) => Partial<Step>;
 const readers: Readonly<Record<string, Reader>> = {
   step({ token, line }) {
     const { view, ...settings } = readYaml(stepSettingsSchema, token.text, line + 1);
-    return { ...settings, ...(view && { lens: view }) };
+    return { ...settings, ...(view && { view }) };
   },
   goals: ({ token, line }) => ({ goals: readYaml(goalsSchema, token.text, line + 1) }),
   hints({ token, line }) {

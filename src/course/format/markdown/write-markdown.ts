@@ -7,14 +7,14 @@ import type { Move } from '../move.ts';
 import { VIEWS } from './schemas.ts';
 
 /** Writes what format 1 can hold. A lesson that was read from Markdown has its `source` instead. */
-export function writeMarkdownLesson({ fileId, title, about, start, moment, lens, steps }: Omit<Lesson, 'id'>): string {
+export function writeMarkdownLesson({ fileId, title, about, start, moment, view, steps }: Omit<Lesson, 'id'>): string {
   const startFields = moment === undefined ? { start: start.name } : { moment };
   const front = yaml({
     swarmscopeLesson: 2,
     id: fileId,
     title,
     about: about || undefined,
-    view: tabNameOf(lens),
+    view: tabNameOf(view),
     ...startFields,
   });
   return `${[`---\n${front}\n---`, ...steps.flatMap(stepParts)].join('\n\n')}\n`;
@@ -46,7 +46,7 @@ export function actionLines(actions: readonly string[]): string {
 }
 
 function stepParts(step: Step): string[] {
-  const { title, kind, lens, goals, hints, predict, solution } = step;
+  const { title, kind, view, goals, hints, predict, solution } = step;
   const contents = blocksOf(step).flatMap((block) => {
     if (block.kind === 'paragraph') return [paragraph(block.text)];
     if (block.kind === 'buttons') return [fenced('do', actionLines(block.moves.map(writeMove)))];
@@ -54,7 +54,7 @@ function stepParts(step: Step): string[] {
   });
   return [
     `## ${oneLine(title)}`,
-    ...(kind || lens ? [fenced('step', yaml({ kind, view: tabNameOf(lens) }))] : []),
+    ...(kind || view ? [fenced('step', yaml({ kind, view: tabNameOf(view) }))] : []),
     ...joinButtons(contents),
     ...(goals?.length ? [fenced('goals', yaml(goals))] : []),
     ...(hints?.length ? [fenced('hints', yaml(hints))] : []),

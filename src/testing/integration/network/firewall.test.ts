@@ -72,7 +72,7 @@ test('saved work replays the rules exactly', async () => {
   await call({ call: 'load', start: 'blank', paused: true });
   const command = 'ufw allow 22; ufw enable; iptables -I DOCKER-USER -j RETURN; iptables -I INPUT -s node2 -j DROP';
   await call({ call: 'run', host: 'node1', command });
-  const saved = await decodeLink((await call({ call: 'share', lens: 'overview' })).link);
+  const saved = await decodeLink((await call({ call: 'share', view: 'overview' })).link);
   const opened = connect();
   const { replay } = await opened({ call: 'open', moment: { file: JSON.stringify(saved) } });
   expect(replay?.match).toBe('exact');

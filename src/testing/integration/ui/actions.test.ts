@@ -59,7 +59,7 @@ test('a link has the same actions, and Undo removes the last', async () => {
   const names = () => entries(viewer).map(({ name }) => name);
   const expected = ['Setup', ...moves.map((move) => move.replace(/^node/, 'kill node'))];
   expect(names()).toEqual(expected);
-  const { link } = await viewer.call({ call: 'share', lens: 'cluster' });
+  const { link } = await viewer.call({ call: 'share', view: 'cluster' });
   await viewer.call({ call: 'open', moment: { link } });
   expect(names()).toEqual(expected);
   await viewer.call({ call: 'undo' });

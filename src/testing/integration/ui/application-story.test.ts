@@ -7,7 +7,7 @@ import { graphOf } from '../../../ui/views/application/graph.ts';
 import { layOut } from '../../../ui/views/application/layout/layout.ts';
 import { boxProminence } from '../../../ui/views/application/prominence.ts';
 import { stepLine } from '../../../ui/views/application/story/step-line.ts';
-import { stepCaption } from '../../../ui/views/canvas/request/step-caption.ts';
+import { stepCaption } from '../../../ui/views/shared/request/step-caption.ts';
 import { example, follow, stepSnapshots } from '../../fixtures/worker/following.ts';
 
 const VOTE = 'curl -d vote=a node1';

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { diagramOf, linksOf, worstPort } from '../../../ui/views/application/diagram.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
-import { requestMarks } from '../../../ui/views/canvas/marks/request-marks.ts';
+import { requestMarks } from '../../../ui/views/shared/marks/request-marks.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 
 const STEP = 0.1;

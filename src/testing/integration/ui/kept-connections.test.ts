@@ -9,8 +9,8 @@ import { useBrowser } from '../../../ui/features/terminal/browser/browser-state.
 import { forgetConnections } from '../../../ui/features/terminal/browser/keep-alive.ts';
 import { followedAt } from '../../../ui/state/followed.ts';
 import { call, connectWorker } from '../../../ui/state/worker-client.ts';
-import { stepCaption } from '../../../ui/views/canvas/request/step-caption.ts';
-import { typedCaption } from '../../../ui/views/canvas/request/typed-caption.ts';
+import { stepCaption } from '../../../ui/views/shared/request/step-caption.ts';
+import { typedCaption } from '../../../ui/views/shared/request/typed-caption.ts';
 import * as commands from '../../../worker/commands.ts';
 import { Session } from '../../../worker/session/session.ts';
 

@@ -2,9 +2,9 @@
 /** The map describes only the nodes that have changed, and must still agree with the cards at every moment. */
 import { expect, test } from 'vitest';
 import type { Fault } from '../../../protocol/faults.ts';
-import { messageMarks } from '../../../ui/views/canvas/marks/message-marks.ts';
 import { MapModelBuilder, type MapNode } from '../../../ui/views/overview/map/map-model.ts';
 import { fullTile } from '../../../ui/views/overview/map/steady-tile.ts';
+import { messageMarks } from '../../../ui/views/shared/marks/message-marks.ts';
 import { swarmOf } from '../../fixtures/cli-user.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 

@@ -8,11 +8,10 @@ import { resolveSelection } from '../../../ui/features/inspector/subject.ts';
 import { type Summary, summaryOf } from '../../../ui/features/inspector/summary.ts';
 import { serviceStatusIn } from '../../../ui/state/service-status.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
-import type { TaskLook } from '../../../ui/views/canvas/task-condition.ts';
 import { MapModelBuilder } from '../../../ui/views/overview/map/map-model.ts';
 import { type SlotState, slotsOf } from '../../../ui/views/overview/sidebar/slots.ts';
-
 import { sceneOf } from '../../../ui/views/scheduler/scene.ts';
+import type { TaskLook } from '../../../ui/views/shared/task-condition.ts';
 import { after as play } from '../../fixtures/ui/after-moves.ts';
 import { networkOf } from '../../fixtures/ui/network.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';

@@ -3,13 +3,13 @@
 import { expect, test } from 'vitest';
 import { stopOf } from '../../../protocol/request-story.ts';
 import { overlaps } from '../../../ui/state/geometry.ts';
-import { labelPlacement } from '../../../ui/views/canvas/request/label-placement.ts';
-import { boxAround, packetShare, pointAt } from '../../../ui/views/canvas/request/request-trail.ts';
 import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
 import { followedModel } from '../../../ui/views/overview/model/followed-model.ts';
 import { swapIfSideways } from '../../../ui/views/parts/columns/frame.ts';
 import { serviceStylesOf } from '../../../ui/views/parts/columns/service-styles.ts';
 import { packetRestFraction, placeBoxOf, stepLine } from '../../../ui/views/parts/wiring/step-lines.ts';
+import { labelPlacement } from '../../../ui/views/shared/request/label-placement.ts';
+import { boxAround, packetShare, pointAt } from '../../../ui/views/shared/request/request-trail.ts';
 import { example, follow, stepSnapshots } from '../../fixtures/worker/following.ts';
 
 const SPACES = [

@@ -8,7 +8,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { replicasMismatchText, serviceStatusIn } from '../../../ui/state/service-status.ts';
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
-import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
+import { cutsOf } from '../../../ui/views/shared/tools/cuts.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 

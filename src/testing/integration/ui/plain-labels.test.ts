@@ -3,8 +3,8 @@
 import { afterEach, expect, test } from 'vitest';
 import { exitText } from '../../../diagnosis/words/findings/task-words.ts';
 import { limitTerms } from '../../../ui/state/pending-terms.ts';
-import { messageStyle } from '../../../ui/views/canvas/marks/message-styles.ts';
 import { raftOf } from '../../../ui/views/overview/model/raft-model.ts';
+import { messageStyle } from '../../../ui/views/shared/marks/message-styles.ts';
 import { testCluster, web } from '../../fixtures/ui/overview.ts';
 import { messageOf } from '../../fixtures/ui/snapshots.ts';
 

@@ -6,9 +6,9 @@ import { resolveFault } from '../../../course/format/fault-text.ts';
 import { parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';
 import { sceneMoves } from '../../../course/talks/scene.ts';
 import { ambientOrder } from '../../../protocol/network-call.ts';
-import { marksAt } from '../../../ui/views/canvas/marks/mark.ts';
-import { messageMarks } from '../../../ui/views/canvas/marks/message-marks.ts';
-import { requestMarks } from '../../../ui/views/canvas/marks/request-marks.ts';
+import { marksAt } from '../../../ui/views/shared/marks/mark.ts';
+import { messageMarks } from '../../../ui/views/shared/marks/message-marks.ts';
+import { requestMarks } from '../../../ui/views/shared/marks/request-marks.ts';
 import { cluster, Viewer } from '../../fixtures/worker/viewer.ts';
 import { shippedScenes } from '../../talks/shipped.ts';
 
@@ -86,7 +86,7 @@ async function expectOnePicture(start, steps) {
   expect(advanced.beats).toEqual(played.beats);
 
   const open = async () => {
-    const { link } = await played.call({ call: 'share', lens: 'cluster' });
+    const { link } = await played.call({ call: 'share', view: 'cluster' });
     expect(await advanced.call({ call: 'open', moment: { link } })).toMatchObject({ failure: null });
     expect(pictureOf(advanced.snapshot), 'linked').toEqual(pictureOf(played.snapshot));
   };

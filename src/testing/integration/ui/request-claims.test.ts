@@ -7,9 +7,9 @@ import { ImpossibleMove } from '../../../course/trials/move-player.ts';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { Random, seedStream } from '../../../engine/kernel/random.ts';
-import { publishedPorts } from '../../../ui/views/canvas/request/published-ports.ts';
-import { routeText } from '../../../ui/views/canvas/request/route-text.ts';
 import { emptyStateText } from '../../../ui/views/network/empty-state-text.ts';
+import { publishedPorts } from '../../../ui/views/shared/request/published-ports.ts';
+import { routeText } from '../../../ui/views/shared/request/route-text.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 
 const SETUP = [

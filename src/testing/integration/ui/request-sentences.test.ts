@@ -5,12 +5,12 @@ import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { parseMove } from '../../../course/format/move.ts';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { publishedPorts } from '../../../ui/views/canvas/request/published-ports.ts';
-import { routeText } from '../../../ui/views/canvas/request/route-text.ts';
 import { emptyStateText } from '../../../ui/views/network/empty-state-text.ts';
 import { examplesFor } from '../../../ui/views/network/examples.ts';
 import { gapSentences, membershipSentences } from '../../../ui/views/network/gossip-text.ts';
 import { newestFirst } from '../../../ui/views/network/shown-request.ts';
+import { publishedPorts } from '../../../ui/views/shared/request/published-ports.ts';
+import { routeText } from '../../../ui/views/shared/request/route-text.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { docker } from '../../fixtures/ui/sentence-cases.ts';
 

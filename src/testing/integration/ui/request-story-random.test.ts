@@ -5,9 +5,9 @@ import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { withoutIds } from '../../../protocol/task-slot.ts';
 import { followedIn } from '../../../ui/state/followed.ts';
-import { packetShare } from '../../../ui/views/canvas/request/request-trail.ts';
-import { stepCaption } from '../../../ui/views/canvas/request/step-caption.ts';
-import { packetLabel } from '../../../ui/views/canvas/request/step-labels.ts';
+import { packetShare } from '../../../ui/views/shared/request/request-trail.ts';
+import { stepCaption } from '../../../ui/views/shared/request/step-caption.ts';
+import { packetLabel } from '../../../ui/views/shared/request/step-labels.ts';
 import { longUnless } from '../../fixtures/sample.ts';
 import { follow } from '../../fixtures/worker/following.ts';
 import { Viewer } from '../../fixtures/worker/viewer.ts';
@@ -80,7 +80,7 @@ for (const [index, one] of fc.sample(situation, { seed: 1, numRuns: 60 }).entrie
       await viewer.call({ call: 'seek-story', ms });
       expect(marksOf(viewer), 'rewound').toEqual(marks);
       if (marks.index === index % story.steps.length)
-        links.push([await viewer.call({ call: 'share', lens: '' }), marks]);
+        links.push([await viewer.call({ call: 'share', view: '' }), marks]);
     }
 
     await viewer.call({ call: 'seek-story', ms: null });

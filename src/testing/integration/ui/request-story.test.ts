@@ -6,8 +6,8 @@ import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import { recentFailure } from '../../../protocol/request-history.ts';
 import { lengthMs, stopOf } from '../../../protocol/request-story.ts';
 import { followedAt, followedIn } from '../../../ui/state/followed.ts';
-import { stepCaption } from '../../../ui/views/canvas/request/step-caption.ts';
-import { typedCaption } from '../../../ui/views/canvas/request/typed-caption.ts';
+import { stepCaption } from '../../../ui/views/shared/request/step-caption.ts';
+import { typedCaption } from '../../../ui/views/shared/request/typed-caption.ts';
 import { example, follow, stepSnapshots } from '../../fixtures/worker/following.ts';
 
 const plain = ({ lead, rest }) => `${lead} ${rest}`.replaceAll('\u00a0', ' ').trim();
@@ -19,7 +19,7 @@ function shareOf({ snapshot }) {
   return `${topic.is} ${offer}`.trim();
 }
 const saved = async (viewer) => {
-  const { at, hash, inputs } = await viewer.call({ call: 'share', lens: 'cluster' });
+  const { at, hash, inputs } = await viewer.call({ call: 'share', view: 'cluster' });
   return { at, hash, inputs };
 };
 
@@ -180,7 +180,7 @@ describe('following', () => {
     const story = viewer.snapshot.followed;
     // The second link is made from the first.
     for (let links = 0; links < 2; links++) {
-      const { link } = await viewer.call({ call: 'share', lens: 'cluster' });
+      const { link } = await viewer.call({ call: 'share', view: 'cluster' });
       viewer = await example('first-swarm');
       await viewer.call({ call: 'open', moment: { link } });
       expect(viewer.snapshot.followed).toEqual(story);

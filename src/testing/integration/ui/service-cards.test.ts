@@ -9,7 +9,7 @@ import { nameOf } from '../../../protocol/task-slot.ts';
 import { groupFindings } from '../../../ui/features/problems/problem-groups.ts';
 import { taskName } from '../../../ui/state/rows.ts';
 import { serviceStatus } from '../../../ui/state/service-status.ts';
-import { blamesSubject } from '../../../ui/views/canvas/failing-services.ts';
+import { blamesSubject } from '../../../ui/views/shared/failing-services.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 
 const docker = (command: string): string => `node1: docker ${command}`;

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { lessonScenario } from '../../../content/scenarios/lesson-scenario.ts';
 import { scenarioNamed, scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
 import { findingTextOf } from '../../../diagnosis/findings/finding-words.ts';
-import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
+import { cutsOf } from '../../../ui/views/shared/tools/cuts.ts';
 import { testEvery } from '../../fixtures/sample.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { expectNeverSaid, expectNeverShown } from '../../fixtures/ui/never-shown.ts';

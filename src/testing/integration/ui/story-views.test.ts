@@ -4,8 +4,8 @@
 import { expect, test } from 'vitest';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
-import { findingsAgainstSubject } from '../../../ui/views/canvas/failing-services.ts';
 import { hasPathFailedSince } from '../../../ui/views/network/failed-path.ts';
+import { findingsAgainstSubject } from '../../../ui/views/shared/failing-services.ts';
 import { NetworkWorld, outside } from '../../fixtures/network-world.ts';
 import { networkOf } from '../../fixtures/ui/network.ts';
 import { connect } from '../../saved-work/page-calls.ts';

@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import { followedAt } from '../../../ui/state/followed.ts';
-import { routeText } from '../../../ui/views/canvas/request/route-text.ts';
-import { stepCaption } from '../../../ui/views/canvas/request/step-caption.ts';
-import { querySummary } from '../../../ui/views/canvas/request/step-labels.ts';
+import { routeText } from '../../../ui/views/shared/request/route-text.ts';
+import { stepCaption } from '../../../ui/views/shared/request/step-caption.ts';
+import { querySummary } from '../../../ui/views/shared/request/step-labels.ts';
 import { INSTALL_DRUPAL } from '../../fixtures/visited.ts';
 import { example, follow, stepSnapshots } from '../../fixtures/worker/following.ts';
 

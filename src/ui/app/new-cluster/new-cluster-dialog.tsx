@@ -85,7 +85,7 @@ export default function NewClusterDialog(): JSX.Element {
 function CardText({ title, about }: { title: string; about?: string }): JSX.Element {
   return (
     <span className="px-2.5 py-1.5">
-      <span className="block text-lens font-bold">{title}</span>{' '}
+      <span className="block text-prominent font-bold">{title}</span>{' '}
       <span className="block text-small text-t2">{about}</span>
     </span>
   );

@@ -72,7 +72,7 @@ export default function PaletteDialog() {
           setShowsAll(false);
         }}
         onKeyDown={onKeyDown}
-        className={`${fieldClass} h-10 w-full px-3 text-lens`}
+        className={`${fieldClass} h-10 w-full px-3 text-prominent`}
       />
       <p role="status" className="min-h-6 px-3 pt-1 text-small text-t2">
         {answers.notice || (results.length === 0 ? t`No results` : '')}

@@ -16,8 +16,8 @@ import { currentOf, type StoryView } from '../../../protocol/story.ts';
 import { captionAtLevel } from '../../narration/levels.ts';
 import type { Followed } from '../../state/followed.ts';
 import type { NarratorLevel } from '../../state/settings.ts';
-import { stepCaption } from '../../views/canvas/request/step-caption.ts';
-import { typedCaption } from '../../views/canvas/request/typed-caption.ts';
+import { stepCaption } from '../../views/shared/request/step-caption.ts';
+import { typedCaption } from '../../views/shared/request/typed-caption.ts';
 import { describeHold } from './hold-text.ts';
 import { describeHealthy, type IdleCaptionOptions } from './idle-caption.ts';
 

@@ -14,7 +14,7 @@ import { followedIn } from '../../state/followed.ts';
 import { useIsUnguided } from '../../state/guide.ts';
 import { isLessonFigure } from '../../state/is-lesson-figure.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
-import { requestToExplain } from '../../views/canvas/request/typed-caption.ts';
+import { requestToExplain } from '../../views/shared/request/typed-caption.ts';
 
 /** The request to offer: the one that the user has just sent, or a recent failed one. */
 export type RequestOffer = 'typed' | 'failed';

@@ -50,7 +50,7 @@ export default function WatchedCaption({ hasControls, count }: WatchedCaptionPro
 function SnapshotAge({ stale }: { stale: StaleView }): JSX.Element {
   const text = useCluster(({ snapshot }) => ageText(stale, snapshot?.now ?? stale.since));
   return (
-    <p className="flex items-center gap-1.5 text-lens font-bold text-danger tabular-nums">
+    <p className="flex items-center gap-1.5 text-prominent font-bold text-danger tabular-nums">
       <ClockAlert size={16} aria-hidden="true" className="flex-none" />
       {text}
     </p>

@@ -1,7 +1,7 @@
 /** Draws dashed frames over a view, around the objects that differ between the two compared clusters. */
 import { useCallback, useEffect, useRef } from 'react';
 import type { Box } from '../../state/geometry.ts';
-import { measureIn, objectBoxes, watchObjectBoxes } from '../../views/canvas/objects/object-boxes.ts';
+import { measureIn, objectBoxes, watchObjectBoxes } from '../../views/shared/objects/object-boxes.ts';
 import type { MarkTarget } from './differences.ts';
 
 const GAP = 3;

@@ -69,5 +69,5 @@ export default function SideBySide({ children }: { children: ReactNode }) {
 }
 
 function SideName({ name }: { name: string }) {
-  return <h2 className="flex-none truncate px-5 text-lens leading-8 font-[650]">{name}</h2>;
+  return <h2 className="flex-none truncate px-5 text-prominent leading-8 font-[650]">{name}</h2>;
 }

@@ -14,7 +14,7 @@ import { useIsPhone } from '../../state/breakpoints.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { serviceWithId } from '../../state/rows.ts';
-import { objectElements } from '../../views/canvas/objects/object-boxes.ts';
+import { objectElements } from '../../views/shared/objects/object-boxes.ts';
 import { CommandText } from './form-fields.tsx';
 import { type MoveOffer, moveOffers } from './move-offers.ts';
 

@@ -3,7 +3,7 @@ import { electionOf } from '../../../diagnosis/why/elections.ts';
 import { walkCauses, withDecision, withoutSmallSteps } from '../../../diagnosis/why/why-chain.ts';
 import { ledBy } from '../../../testing/fixtures/protocol/led-by.ts';
 import { testEvent } from '../../../testing/fixtures/protocol/test-event.ts';
-import { filterEvents } from '../../views/canvas/events/filter-events.ts';
+import { filterEvents } from '../../views/shared/events/filter-events.ts';
 import { jsonRequest } from './subject.ts';
 
 const event = (id, cause, kind = 'task.state', data = {}, rest = {}) =>

@@ -7,7 +7,7 @@ import { requestQuestion } from '../../../diagnosis/why/questions/questions.ts';
 import { followRequest, useCanFollow } from '../../actions/follow-request.ts';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
-import { requestTitle, routeText } from '../../views/canvas/request/route-text.ts';
+import { requestTitle, routeText } from '../../views/shared/request/route-text.ts';
 import { Answer } from './why.tsx';
 
 const noEvents: readonly never[] = [];
@@ -41,7 +41,7 @@ export function RequestInspector(): JSX.Element | null {
         />
       </div>
       {text ? (
-        <p className="text-lens">
+        <p className="text-prominent">
           <b>{text.lead}</b> {text.explanation}
         </p>
       ) : (

@@ -15,13 +15,13 @@ import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { machineNamed, nodeWithId, splitRef, taskName } from '../../state/rows.ts';
 import { missingTasks, replicasMismatchText, serviceStatusIn } from '../../state/service-status.ts';
-import { linkNotes } from '../../views/canvas/link-notes.ts';
-import { leaderBeliefOf } from '../../views/canvas/node-line.ts';
-import { nodeStatus, notesWithCountdowns } from '../../views/canvas/node-status.ts';
-import { containerCondition, problemText, type TaskLook, taskCondition } from '../../views/canvas/task-condition.ts';
-import { hasEnded } from '../../views/canvas/task-states.ts';
-import { cutsOf } from '../../views/canvas/tools/cuts.ts';
 import { TASK_LOOKS } from '../../views/parts/task-looks.ts';
+import { linkNotes } from '../../views/shared/link-notes.ts';
+import { leaderBeliefOf } from '../../views/shared/node-line.ts';
+import { nodeStatus, notesWithCountdowns } from '../../views/shared/node-status.ts';
+import { containerCondition, problemText, type TaskLook, taskCondition } from '../../views/shared/task-condition.ts';
+import { hasEnded } from '../../views/shared/task-states.ts';
+import { cutsOf } from '../../views/shared/tools/cuts.ts';
 
 interface Status {
   status: string;

@@ -58,7 +58,7 @@ function Row({ chapter, isSelected }: { chapter: DraftChapter; isSelected: boole
         className="min-w-0 flex-1 rounded-control py-1.5 pr-2 text-left -outline-offset-2"
       >
         <span className="flex items-center gap-2">
-          <span className={`truncate text-lens font-[650] ${isTicked ? '' : 'text-t2'}`}>{title}</span>
+          <span className={`truncate text-prominent font-[650] ${isTicked ? '' : 'text-t2'}`}>{title}</span>
           {tags[form] && <Tag tone="accent">{tags[form]}</Tag>}
         </span>
         <span className="flex gap-1.5 font-mono text-small text-t2">

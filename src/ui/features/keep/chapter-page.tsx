@@ -70,7 +70,7 @@ export function ChapterPage({ draft, chapter, exits }: Props): JSX.Element {
             {t`Join`}
           </Button>
         </div>
-        <p className="min-h-5 text-lens text-t2">
+        <p className="min-h-5 text-prominent text-t2">
           {isTicked ? <InlineText text={recap.join(' ')} /> : t`This is not part of the lesson.`}
         </p>
       </div>

@@ -147,7 +147,7 @@ function VerdictLine({ verdict, children }: { verdict: Verdict; children: string
         aria-hidden="true"
         className={`flex-none ${colour} ${is === 'waiting' ? 'motion-safe:animate-spin' : ''}`}
       />
-      <p role="status" className={`min-w-0 text-lens wrap-anywhere ${colour}`}>
+      <p role="status" className={`min-w-0 text-prominent wrap-anywhere ${colour}`}>
         {text} {children && <span className="text-t3">{children}</span>}
       </p>
       {chapter !== undefined && (

@@ -80,7 +80,7 @@ export function AssignmentItemEnd({ homework }: { homework: Homework }): JSX.Ele
     <div className={`space-y-2 ${well} p-3`}>
       {item && <p className="font-bold">{pointsText(item.grade)}</p>}
       {!homework.isOnPlatform && (
-        <p className="text-lens">
+        <p className="text-prominent">
           {isComplete
             ? t`You have finished every item. Your teacher gets nothing until you hand in.`
             : t`The assignment has more items.`}

@@ -77,7 +77,7 @@ function IncidentReview(): JSX.Element | null {
           <h4 className={`text-small font-semibold ${judgement === 'harmful' ? 'text-danger' : 'text-accent'}`}>
             {headings[judgement]}
           </h4>
-          <ul className="list-disc space-y-1 pl-5 text-lens marker:text-t2">
+          <ul className="list-disc space-y-1 pl-5 text-prominent marker:text-t2">
             {items
               .filter(({ is }) => is === judgement)
               .map(({ text }) => (

@@ -149,7 +149,7 @@ function HintsAndFeedback({ step }: { step: Step }): JSX.Element {
   const requestedHints = (step.clues ?? []).slice(0, hintsShown);
   const hints = isDone || isAwaitingAnswer ? [] : [...requestedHints, ...(mistakeHint ? [mistakeHint] : [])];
   return (
-    <div role="status" className="space-y-1.5 text-lens">
+    <div role="status" className="space-y-1.5 text-prominent">
       {hints.map((hint) => (
         <Message key={hint} isNew>
           <b>{isScored && hint === mistakeHint ? t`Free hint:` : t`Hint:`}</b> <InlineText text={hint} />

@@ -23,7 +23,7 @@ export function PathEnd({ lessonId }: { lessonId: string }): JSX.Element | null 
       <PathProgress path={path} progress={progress} />
       {done === total && <p className="font-[650]">{completionText(path, progress)}</p>}
       {next && (
-        <p className="text-lens">
+        <p className="text-prominent">
           {next.about}{' '}
           {next.minutes && <span className="whitespace-nowrap text-t2">({durationText(next.minutes)})</span>}
         </p>

@@ -41,7 +41,7 @@ export function QuestionCard({ label, predict, order, answer, phase, onAnswer }:
       aria-labelledby={question}
       className={`${well} min-w-0 space-y-1.5 px-3 pt-2 pb-3`}
     >
-      <p id={question} className="text-lens font-semibold">
+      <p id={question} className="text-prominent font-semibold">
         <span className="block text-small font-medium text-t3">
           {isMultiSelect ? `${label} · ${t`Choose all that apply`}` : label}
         </span>{' '}

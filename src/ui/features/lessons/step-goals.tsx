@@ -52,7 +52,7 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
         <p id={title} className="flex-1 text-small font-semibold text-t3">{t`Goals`}</p>
         <GoalControls />
       </div>
-      <ul aria-labelledby={title} className="space-y-1 text-lens">
+      <ul aria-labelledby={title} className="space-y-1 text-prominent">
         {areGoalsHidden && (
           <li className="flex gap-2">
             <Circle size={18} aria-hidden="true" className="mt-px flex-none text-t3" />

@@ -40,7 +40,7 @@ export function TestScore({ lesson, pass }: { lesson: Lesson; pass: number }): J
   ];
   return (
     <div className={`space-y-1.5 ${well} px-3 py-2`}>
-      <p className="text-lens">
+      <p className="text-prominent">
         <b className="block text-large">{t`Points: ${points} of ${total} (${percent}%)`}</b>{' '}
         {notes.filter(Boolean).join(' ')}
       </p>
@@ -74,5 +74,7 @@ export function HelpUsed(): JSX.Element {
     solutions > 0 && plural(solutions, { one: 'Show me in # step', other: 'Show me in # steps' }),
   ].filter(Boolean);
   const help = used.join(', ');
-  return <p className="text-lens text-t2">{help ? t`Help used: ${help}.` : t`You used neither Hint nor Show me.`}</p>;
+  return (
+    <p className="text-prominent text-t2">{help ? t`Help used: ${help}.` : t`You used neither Hint nor Show me.`}</p>
+  );
 }

@@ -12,7 +12,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { waitForClusterState } from '../../state/first-paint.ts';
 import { followedIn, isFollowing } from '../../state/followed.ts';
 import { call } from '../../state/worker-client.ts';
-import { untilPainted } from '../../views/canvas/painted.ts';
+import { untilPainted } from '../../views/shared/painted.ts';
 
 /**
  * Follows the request that the scene's step has sent, and pauses at the first or the last hop. Does nothing if no

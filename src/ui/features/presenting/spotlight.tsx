@@ -3,8 +3,8 @@ import { type JSX, useLayoutEffect, useRef } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
 import { unzoomedSize } from '../../state/element-scale.ts';
 import type { Box } from '../../state/geometry.ts';
-import { inflated } from '../../views/canvas/geometry.ts';
-import { type ObjectBoxes, watchObjectBoxes } from '../../views/canvas/objects/object-boxes.ts';
+import { inflated } from '../../views/shared/geometry.ts';
+import { type ObjectBoxes, watchObjectBoxes } from '../../views/shared/objects/object-boxes.ts';
 
 const POINTER_RADIUS_PX = 150;
 const OBJECT_MARGIN_PX = 14;

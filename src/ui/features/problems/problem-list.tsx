@@ -22,8 +22,8 @@ import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { currentFindings } from '../../state/findings.ts';
 import { useThrottled } from '../../state/hooks.ts';
-import { measureIn } from '../../views/canvas/objects/object-boxes.ts';
 import { usePanelPosition } from '../../views/panel-position.ts';
+import { measureIn } from '../../views/shared/objects/object-boxes.ts';
 import { closeProblemList, PROBLEM_LIST_ID, setProblemListBox } from './list-state.ts';
 import { groupFindings, type ProblemGroup, SEVERITIES } from './problem-groups.ts';
 

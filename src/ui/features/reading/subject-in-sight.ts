@@ -4,8 +4,8 @@ import type { StepSubject } from '../../player/figure/step-subject.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { followedIn } from '../../state/followed.ts';
 import { namedObject } from '../../state/named-object.ts';
-import { objectElements, watchObjectBoxes } from '../../views/canvas/objects/object-boxes.ts';
-import { scrollIntoContainer } from '../../views/canvas/reveal.ts';
+import { objectElements, watchObjectBoxes } from '../../views/shared/objects/object-boxes.ts';
+import { scrollIntoContainer } from '../../views/shared/reveal.ts';
 
 /** The selectors of each tab's elements, the most relevant first. */
 const PANEL_SELECTORS: Partial<Record<LessonPanel, readonly string[]>> = {

@@ -113,7 +113,7 @@ function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & ParsedSheet): JS
         ref={text}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
         tabIndex={0}
-        className="relative min-h-0 flex-1 space-y-2.5 overflow-y-auto px-4 pt-2 pb-6 text-lens leading-snug wrap-anywhere select-text"
+        className="relative min-h-0 flex-1 space-y-2.5 overflow-y-auto px-4 pt-2 pb-6 text-prominent leading-snug wrap-anywhere select-text"
       >
         <div className="flex flex-wrap gap-1.5">
           <Button size="small" onClick={() => setTrying(true)}>{t`Try this sheet`}</Button>

@@ -6,7 +6,7 @@ import { singlePress } from '../../components/single-press.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { showTerminal } from '../../state/dock.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
-import { useElementSize } from '../../views/canvas/element-size.ts';
+import { useElementSize } from '../../views/shared/element-size.ts';
 import { suggestCommands } from './suggestions.ts';
 
 /** The width of a character of the 13 px monospaced font, and a chip's padding and gap. */

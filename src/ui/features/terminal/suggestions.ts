@@ -12,7 +12,7 @@ import { isLaptop } from '../../../protocol/start.ts';
 import { canProxy, isStateless, webPortsOf } from '../../../stacks/clients/service-roles.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { machineNamed, nodeWithId, serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
-import { hasEnded } from '../../views/canvas/task-states.ts';
+import { hasEnded } from '../../views/shared/task-states.ts';
 
 /** Returns commands for the terminal of `hostName`, the most useful first. None of them removes anything. */
 export function suggestCommands(snapshot: Snapshot, hostName: string | null, selection: ObjectRef | null): string[] {

@@ -11,7 +11,7 @@ import { Button } from '../../components/button.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { historyKey, isPast, useCluster } from '../../state/cluster-store.ts';
 import { unfoldInHistory, useSidePanel } from '../../state/side-panel.ts';
-import { EventRows } from '../../views/canvas/events/event-list.tsx';
+import { EventRows } from '../../views/shared/events/event-list.tsx';
 import { durationText } from './chapter-text.ts';
 import { type ActionChapter, type ActionEntry, useActionEntries } from './use-actions.ts';
 

@@ -6,7 +6,7 @@ import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { searchEvents, useSidePanel } from '../../state/side-panel.ts';
 import { fetchEventsSince } from '../../state/worker-client.ts';
-import { EventList, EventRegion } from '../../views/canvas/events/event-list.tsx';
+import { EventList, EventRegion } from '../../views/shared/events/event-list.tsx';
 import { BookmarkList } from './bookmark-list.tsx';
 import { BranchList } from './branch-list.tsx';
 import { HistoryActions, MatchingActions } from './history-actions.tsx';

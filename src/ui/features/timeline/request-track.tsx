@@ -5,9 +5,9 @@ import { lengthMs, stepIndexAt, stopOf } from '../../../protocol/request-story.t
 import { seekStory } from '../../actions/follow-request.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { type Followed, onStoryTime } from '../../state/followed.ts';
-import { useElementSize } from '../../views/canvas/element-size.ts';
-import { useMeasure } from '../../views/canvas/measure.ts';
-import { chapterLabels } from '../../views/canvas/request/step-labels.ts';
+import { useElementSize } from '../../views/shared/element-size.ts';
+import { useMeasure } from '../../views/shared/measure.ts';
+import { chapterLabels } from '../../views/shared/request/step-labels.ts';
 import { ChapterItem, NARROW_TRACK_WIDTH } from './chapter-list.tsx';
 import { Rail } from './rail.tsx';
 import { DRAG_THRESHOLD } from './track-axis.ts';

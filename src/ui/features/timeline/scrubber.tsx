@@ -11,7 +11,7 @@ import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { setHistoryOpen, showHistory, useSidePanel } from '../../state/side-panel.ts';
 import { hasOwnWorker } from '../../state/worker-client.ts';
-import { useElementSize } from '../../views/canvas/element-size.ts';
+import { useElementSize } from '../../views/shared/element-size.ts';
 import { NewBranchNotice } from './new-branch-notice.tsx';
 import { SpeedMenu } from './speed-menu.tsx';
 import { Track } from './track.tsx';

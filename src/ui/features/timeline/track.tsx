@@ -28,7 +28,7 @@ import { useThrottled } from '../../state/hooks.ts';
 import { useLayers } from '../../state/layers.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
 import { onTick, TICK_MS, tickAfter } from '../../state/ui-tick.ts';
-import { useElementSize } from '../../views/canvas/element-size.ts';
+import { useElementSize } from '../../views/shared/element-size.ts';
 import ChapterList from './chapter-list.tsx';
 import { type Chapter, chapterAt } from './chapters.ts';
 import { type Milestone, milestonesOf, placeMilestones } from './milestones.ts';

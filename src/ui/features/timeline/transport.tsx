@@ -101,7 +101,7 @@ export function Clock({ className = '', maxDecimals = 3, showsLoading = false }:
       role="timer"
       aria-label={hasVirtualTime ? t`Virtual time` : t`Time of day`}
       aria-live="off"
-      className={`block h-6 flex-none overflow-hidden text-lens leading-6 font-semibold whitespace-nowrap contain-strict ${className}`}
+      className={`block h-6 flex-none overflow-hidden text-prominent leading-6 font-semibold whitespace-nowrap contain-strict ${className}`}
     />
   );
 }

@@ -8,7 +8,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { NO_BEATS } from '../../../protocol/beat.ts';
 import type { StoryStep } from '../../../protocol/story.ts';
 import { beatsShown, type ClusterState, useCluster } from '../../state/cluster-store.ts';
-import { useMeasure } from '../../views/canvas/measure.ts';
+import { useMeasure } from '../../views/shared/measure.ts';
 import { type Chapter, chapterAt, lastGapGrowth, layOutChapters, storyAt } from './chapters.ts';
 import { LABEL_FONT, newestReportedTime } from './track-axis.ts';
 import { type ActionEntry, buildActionEntries, useActionEntries } from './use-actions.ts';

@@ -7,7 +7,7 @@ import { type Difference, isTime, sampledRuns, sampleOf } from '../../../diagnos
 import { median } from '../../../lib/statistics.ts';
 import type { Answer, Measure, RunRef } from '../../../protocol/what-if.ts';
 import { Tag } from '../../components/tag.tsx';
-import { useElementSize } from '../../views/canvas/element-size.ts';
+import { useElementSize } from '../../views/shared/element-size.ts';
 import { chartedMeasures, figureText, measureTitle, zeroText } from './answer-words.ts';
 import { NEVER_COLUMNS } from './dot-layout.ts';
 import { DotRow } from './dot-row.tsx';
@@ -49,7 +49,7 @@ export function Chart(props: Props): JSX.Element {
           isFirst={index === 0}
         />
       ))}
-      {zero.length > 0 && <p className="text-lens text-t2">{zero.map(zeroText).join(' ')}</p>}
+      {zero.length > 0 && <p className="text-prominent text-t2">{zero.map(zeroText).join(' ')}</p>}
     </div>
   );
 }
@@ -102,12 +102,12 @@ function MeasureChart(props: Props & { measure: Measure; rowHeight: number; isFi
         const label = labels[variant]!;
         const runs = sampledRuns(answer.variants[variant]!.runs, measure);
         const tone = variant === 0 ? 'text-t2' : 'text-accent';
-        const name = <span className="truncate text-lens font-[650] desktop:text-right">{label}</span>;
+        const name = <span className="truncate text-prominent font-[650] desktop:text-right">{label}</span>;
         if (sample.length === 0)
           return (
             <div key={label} className={`${COLUMNS} ${tone}`}>
               {name}
-              <span className="text-lens text-t2">{t`does not apply`}</span>
+              <span className="text-prominent text-t2">{t`does not apply`}</span>
             </div>
           );
         const some = sample.length;

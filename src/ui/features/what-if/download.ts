@@ -6,8 +6,8 @@ import type { Variant } from '../../../protocol/what-if.ts';
 import { maskPrivateValues } from '../../actions/mask-private-values.ts';
 import { downloadBlob, downloadText } from '../../components/download.ts';
 import { useInquiry } from '../../state/what-if.ts';
-import { markupOf, openRenderer } from '../../views/canvas/export/markup-image.ts';
-import { maskedMarkup, pngOf } from '../../views/canvas/export/still.ts';
+import { markupOf, openRenderer } from '../../views/shared/export/markup-image.ts';
+import { maskedMarkup, pngOf } from '../../views/shared/export/still.ts';
 
 const SCALE = 2;
 /** The picture shows the question, the answer and the chart, however much of it is scrolled out of sight. */

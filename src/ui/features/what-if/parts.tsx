@@ -83,7 +83,7 @@ export function Progress({ done, total }: { done: number; total: number }): JSX.
   return (
     <>
       <ProgressBar value={done} max={total} aria-label={t`Runs`} className="w-40" />
-      <span className="min-w-32 text-lens text-t2">{t`${done} of ${total} runs`}</span>
+      <span className="min-w-32 text-prominent text-t2">{t`${done} of ${total} runs`}</span>
       <Button size="large" onClick={cancelWork}>{t`Cancel`}</Button>
     </>
   );

@@ -184,7 +184,7 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
         )}
         {current.state === 'failed' && (
           <CommandBlock className="m-4 overflow-auto p-3">
-            <pre translate="no" className="font-mono text-lens whitespace-pre-wrap">
+            <pre translate="no" className="font-mono text-prominent whitespace-pre-wrap">
               {current.failure}
             </pre>
           </CommandBlock>
@@ -330,7 +330,7 @@ function ChangeLines({ lines, isSimulatorOnly }: { lines: readonly string[]; isS
       {isSimulatorOnly ? (
         <Tag
           tone="accent"
-          className="py-1 text-lens!"
+          className="py-1 text-prominent!"
         >{t`Only the simulator has this setting. Docker cannot change it.`}</Tag>
       ) : (
         lines.length > 0 && (

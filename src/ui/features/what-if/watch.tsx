@@ -11,8 +11,8 @@ import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster, type ViewId } from '../../state/cluster-store.ts';
 import type { FrameControls } from '../../state/comparison.ts';
 import { call, openComparisonPort } from '../../state/worker-client.ts';
-import { exportsOf } from '../../views/canvas/export/both-sides.ts';
-import { sideBySide } from '../../views/canvas/export/side-by-side.ts';
+import { exportsOf } from '../../views/shared/export/both-sides.ts';
+import { sideBySide } from '../../views/shared/export/side-by-side.ts';
 import { figureText, measureTitle } from './answer-words.ts';
 import { masked } from './download.ts';
 import { ExportButtons, Footer, Header, Headline } from './parts.tsx';
@@ -166,7 +166,7 @@ function Scrubber({ span, at, onSeek }: { span: WatchedSpan; at: number; onSeek(
         onChange={({ target }) => onSeek(span.from + Math.round((length * target.valueAsNumber) / steps))}
         className="h-9 min-w-32 flex-1 cursor-pointer accent-accent"
       />
-      <span className="w-16 text-right text-lens font-semibold">{text}</span>
+      <span className="w-16 text-right text-prominent font-semibold">{text}</span>
     </>
   );
 }

@@ -17,7 +17,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { changeInquiry, useInquiry } from '../../state/what-if.ts';
 import { call } from '../../state/worker-client.ts';
-import { useElementSize } from '../../views/canvas/element-size.ts';
+import { useElementSize } from '../../views/shared/element-size.ts';
 import { actionsText, linesText } from './action-words.ts';
 import { ManagersTable } from './managers-table.tsx';
 import { Header, Headline, SHEET } from './parts.tsx';

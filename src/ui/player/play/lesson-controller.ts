@@ -254,7 +254,7 @@ async function buildCluster(lesson: Lesson, index: number, signal: AbortSignal):
 async function playUpTo(lesson: Lesson, steps: number, signal: AbortSignal): Promise<Snapshot[]> {
   const stepStarts: Snapshot[] = [];
   await unlessAborted(signal, loadLessonCluster(lesson, signal));
-  useCluster.getState().setView(lesson.lens ?? 'cluster');
+  useCluster.getState().setView(lesson.view ?? 'cluster');
   if (lesson.setup) await unlessAborted(signal, runSetup(lesson.setup, signal));
   for (const step of lesson.steps.slice(0, steps)) stepStarts.push(await replayStep(step, signal));
   const { eventCount } = await latestSnapshot();

@@ -41,7 +41,7 @@ export function stepSettingsOf(lesson: Lesson, index: number, start: Snapshot): 
 
 /** A step's view lasts until another step chooses one. */
 export function viewOf(lesson: Lesson, index: number): LessonView {
-  return lesson.steps.slice(0, index + 1).findLast(({ lens }) => lens)?.lens ?? lesson.lens ?? 'cluster';
+  return lesson.steps.slice(0, index + 1).findLast(({ view }) => view)?.view ?? lesson.view ?? 'cluster';
 }
 
 /** Returns the step's YAML excerpts. Those of a question are left out, as they may be wrong or give the answer away. */

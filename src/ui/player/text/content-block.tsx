@@ -17,7 +17,7 @@ export function ContentBlock({ block }: { block: Block }): JSX.Element | null {
       );
     case 'note':
       return (
-        <p className={`${well} px-3 py-1.5 text-lens text-t2`}>
+        <p className={`${well} px-3 py-1.5 text-prominent text-t2`}>
           <LessonText text={block.text} />
         </p>
       );

@@ -4,14 +4,14 @@
  */
 import { type JSX, useCallback, useMemo, useRef } from 'react';
 import { useIsPhone } from '../../state/breakpoints.ts';
-import { type Size, useElementSize } from '../canvas/element-size.ts';
-import { useFailingServices } from '../canvas/failing-services.ts';
-import { boxStyle, type Measure, type Polyline, translated } from '../canvas/geometry.ts';
-import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
-import type { FrameInput } from '../canvas/marks/sprite.ts';
-import { useMeasure } from '../canvas/measure.ts';
-import { ScrollCue } from '../canvas/scroll-cue.tsx';
-import { useCutStripHeight } from '../canvas/tools/cut-strip.tsx';
+import { type Size, useElementSize } from '../shared/element-size.ts';
+import { useFailingServices } from '../shared/failing-services.ts';
+import { boxStyle, type Measure, type Polyline, translated } from '../shared/geometry.ts';
+import { useMarkLayer } from '../shared/marks/mark-layer.ts';
+import type { FrameInput } from '../shared/marks/sprite.ts';
+import { useMeasure } from '../shared/measure.ts';
+import { ScrollCue } from '../shared/scroll-cue.tsx';
+import { useCutStripHeight } from '../shared/tools/cut-strip.tsx';
 import { type Diagram, type Group, isLarge, type Link, linksOf, needsNetworkMarks } from './diagram.ts';
 import { graphOf, titleOf } from './graph.ts';
 import { layOut } from './layout/layout.ts';

@@ -1,6 +1,6 @@
 /** Draws the line and the head of an arrow between two boxes of the diagram. */
 import type { JSX, ReactNode } from 'react';
-import { lengthOf, type Polyline, pathOf, pointAlong, roundedPathOf, withArrowhead } from '../canvas/geometry.ts';
+import { lengthOf, type Polyline, pathOf, pointAlong, roundedPathOf, withArrowhead } from '../shared/geometry.ts';
 import { isInferred, type Link } from './diagram.ts';
 import { INFERRED_DASH } from './line-legend.tsx';
 

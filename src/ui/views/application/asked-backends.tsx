@@ -5,9 +5,9 @@ import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useDrawings } from '../../state/drawings.ts';
-import { findBalancer } from '../canvas/backends/subject.ts';
-import { useElementSize } from '../canvas/element-size.ts';
 import { BackendStrip } from '../parts/backends/backend-strip.tsx';
+import { findBalancer } from '../shared/backends/subject.ts';
+import { useElementSize } from '../shared/element-size.ts';
 
 export function AskedBackends(): JSX.Element {
   const [element, { width }] = useElementSize<HTMLDivElement>();

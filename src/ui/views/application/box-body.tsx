@@ -5,14 +5,14 @@
 import { Fragment, type JSX } from 'react';
 import { useHeadline } from '../../state/caption-subject.ts';
 import type { Box } from '../../state/geometry.ts';
-import { firstThatFits, rulerOf } from '../canvas/fit-text.ts';
-import { boxStyle, type Measure } from '../canvas/geometry.ts';
-import { Tag } from '../canvas/tools/node-tags.tsx';
 import { CardTile, Headings } from '../parts/columns/card-tile.tsx';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
 import { TaskQueue } from '../parts/load-marks.tsx';
 import { LINE_HEIGHT, SMALL_FONT_SIZE } from '../parts/sizes.ts';
 import { shortImage } from '../parts/tile.ts';
+import { firstThatFits, rulerOf } from '../shared/fit-text.ts';
+import { boxStyle, type Measure } from '../shared/geometry.ts';
+import { Tag } from '../shared/tools/node-tags.tsx';
 import { placeTiles } from './box-tiles.ts';
 import type { WorkloadInfo } from './workloads.ts';
 

@@ -1,8 +1,8 @@
 /** The sizes within a box, and the widths that its name needs. The layout and the boxes both measure with these. */
 import type { Box } from '../../state/geometry.ts';
-import type { Measure } from '../canvas/geometry.ts';
-import { withoutStack } from '../canvas/short-names.ts';
 import { SMALL_FONT_SIZE, TILE_SIZES } from '../parts/sizes.ts';
+import type { Measure } from '../shared/geometry.ts';
+import { withoutStack } from '../shared/short-names.ts';
 import type { WorkloadInfo } from './workloads.ts';
 
 /** In pixels. `head` is the height of the row with the name, and `type` is the name's largest font size. */

@@ -1,10 +1,10 @@
 /** Places the tiles of a service's tasks in its box. The box already names the service, so a tile names its node. */
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../state/geometry.ts';
-import type { Measure } from '../canvas/geometry.ts';
 import { type FilledArea, fillArea } from '../parts/columns/fill.ts';
 import { namedLayouts, type PlacedTile } from '../parts/columns/tiles.ts';
 import { SMALL_FONT_SIZE, TILE_SIZES } from '../parts/sizes.ts';
+import type { Measure } from '../shared/geometry.ts';
 import type { HostedTile } from './hosted-tiles.ts';
 
 /** Returns a tile's three possible labels, longest first. A task without a node keeps its own name. */

@@ -11,7 +11,7 @@ import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { earlyCallOn } from '../../state/early-calls.ts';
 import { matchingServices, termsOf } from '../../state/filter.ts';
-import { cutPeers } from '../canvas/cut-off.ts';
+import { cutPeers } from '../shared/cut-off.ts';
 import { configuredCallsOf } from './configured-calls.ts';
 import {
   byStatus,

@@ -1,8 +1,8 @@
 /** Reduces the diagram to what decides its layout, so that counts and statuses can change without moving anything. */
 import { t } from '@lingui/core/macro';
-import type { Measure } from '../canvas/geometry.ts';
-import { withoutStack } from '../canvas/short-names.ts';
 import { SMALL_FONT_SIZE } from '../parts/sizes.ts';
+import type { Measure } from '../shared/geometry.ts';
+import { withoutStack } from '../shared/short-names.ts';
 import { BOX, headWidth, monoWidth, TEXT_PADDING } from './box-sizes.ts';
 import { type Box, type Diagram, type Group, type Link, needsNetworkMarks } from './diagram.ts';
 import { MARK_PITCH } from './layout/metrics.ts';

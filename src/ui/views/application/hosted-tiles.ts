@@ -3,13 +3,13 @@ import { t } from '@lingui/core/macro';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { hasSlot } from '../../../protocol/task-slot.ts';
 import { machineNamed, serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
-import { isCutOff } from '../canvas/cut-off.ts';
-import { withoutStack } from '../canvas/short-names.ts';
-import { hasStopped } from '../canvas/task-condition.ts';
-import { isWantedDown } from '../canvas/task-states.ts';
-import { cutsOf } from '../canvas/tools/cuts.ts';
 import { tilesByMachine } from '../parts/columns/node-tiles.ts';
 import type { Tile } from '../parts/tile.ts';
+import { isCutOff } from '../shared/cut-off.ts';
+import { withoutStack } from '../shared/short-names.ts';
+import { hasStopped } from '../shared/task-condition.ts';
+import { isWantedDown } from '../shared/task-states.ts';
+import { cutsOf } from '../shared/tools/cuts.ts';
 
 export interface HostedTile extends Tile {
   /** The name of its node. It is null while the task waits for one. */

@@ -1,7 +1,7 @@
 /** Finds points and sections on an arrow's line. */
 
 import type { Point } from '../../state/geometry.ts';
-import { lengthOf, type Polyline, pointAlong } from '../canvas/geometry.ts';
+import { lengthOf, type Polyline, pointAlong } from '../shared/geometry.ts';
 
 export const middleOf = (line: Polyline): Point => pointAlong(line, lengthOf(line) / 2 - 3);
 

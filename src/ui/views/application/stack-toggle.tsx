@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import type { JSX } from 'react';
-import type { Measure } from '../canvas/geometry.ts';
 import { SMALL_FONT_SIZE } from '../parts/sizes.ts';
+import type { Measure } from '../shared/geometry.ts';
 import { type Group, membersOf } from './diagram.ts';
 import type { Collapsing } from './use-collapsing.ts';
 

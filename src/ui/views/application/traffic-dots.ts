@@ -2,8 +2,8 @@
 import { CONNECTION_SAMPLE_MS } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { earlyCallOn } from '../../state/early-calls.ts';
-import type { Polyline } from '../canvas/geometry.ts';
-import { dotSprite } from '../canvas/marks/dot.ts';
+import type { Polyline } from '../shared/geometry.ts';
+import { dotSprite } from '../shared/marks/dot.ts';
 import {
   firstInEachInterval,
   LOST_AT,
@@ -12,9 +12,9 @@ import {
   nextChange,
   screenToVirtualTime,
   showsRoutine,
-} from '../canvas/marks/mark.ts';
-import { journeyMarks } from '../canvas/marks/request-marks.ts';
-import type { FrameInput, MarkFrame } from '../canvas/marks/sprite.ts';
+} from '../shared/marks/mark.ts';
+import { journeyMarks } from '../shared/marks/request-marks.ts';
+import type { FrameInput, MarkFrame } from '../shared/marks/sprite.ts';
 
 /** The line that carries each connection, by its key. Connections to several ports share one. */
 type Lines = ReadonlyMap<string, Polyline>;

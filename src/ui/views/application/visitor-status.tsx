@@ -3,11 +3,11 @@
  */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { AnswerView } from '../canvas/visitors/answer-view.tsx';
-import { toneOf } from '../canvas/visitors/remark-lines.tsx';
-import { briefRemarkOn, isProblemRemark } from '../canvas/visitors/remarks.ts';
-import { ShareBar, versionShares } from '../canvas/visitors/share-bar.tsx';
-import { useShownApplication, useStoppedServices } from '../canvas/visitors/use-visitors.ts';
+import { AnswerView } from '../shared/visitors/answer-view.tsx';
+import { toneOf } from '../shared/visitors/remark-lines.tsx';
+import { briefRemarkOn, isProblemRemark } from '../shared/visitors/remarks.ts';
+import { ShareBar, versionShares } from '../shared/visitors/share-bar.tsx';
+import { useShownApplication, useStoppedServices } from '../shared/visitors/use-visitors.ts';
 import type { Density } from './layout/metrics.ts';
 
 export function VisitorStatus({ stack, density }: { stack: string; density: Density }): JSX.Element | null {

@@ -10,7 +10,7 @@ import type { Exchange, Place } from '../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { type Followed, followedAt } from '../../state/followed.ts';
 import { machineNamed } from '../../state/rows.ts';
-import { droppingHop } from '../canvas/request/step-labels.ts';
+import { droppingHop } from '../shared/request/step-labels.ts';
 
 /** Returns the request at its last step, the recap, in which its whole path is drawn. */
 export function asFollowedRequest(snapshot: Snapshot, { flow, status, via }: Route): Followed {

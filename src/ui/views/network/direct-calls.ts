@@ -6,7 +6,7 @@ import { addressOf } from '../../../diagnosis/requests/names.ts';
 import { type Route, routeOf } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { splitRef } from '../../state/rows.ts';
-import { type BalancedRequest, balancedRequestsOf, hasFailed } from '../canvas/backends/balanced-requests.ts';
+import { type BalancedRequest, balancedRequestsOf, hasFailed } from '../shared/backends/balanced-requests.ts';
 
 /** Returns the routes of the direct requests that reached a task, oldest first. */
 const directRoutes = (snapshot: Snapshot): Route[] =>

@@ -4,8 +4,8 @@ import { t } from '@lingui/core/macro';
 import { hasNoRunningManager } from '../../../diagnosis/assessment/quorum.ts';
 import { type CaptionText, captionLines } from '../../../diagnosis/words/wording.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
-import { nodeProblems } from '../canvas/node-problems.ts';
-import { openPorts, type PublishedPort } from '../canvas/request/published-ports.ts';
+import { nodeProblems } from '../shared/node-problems.ts';
+import { openPorts, type PublishedPort } from '../shared/request/published-ports.ts';
 
 export function emptyStateText(
   snapshot: Snapshot,

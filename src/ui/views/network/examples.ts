@@ -10,8 +10,8 @@ import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { webPortsOf } from '../../../stacks/clients/service-roles.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
-import { nodeProblems } from '../canvas/node-problems.ts';
-import { openPorts } from '../canvas/request/published-ports.ts';
+import { nodeProblems } from '../shared/node-problems.ts';
+import { openPorts } from '../shared/request/published-ports.ts';
 
 /** A command for a node's terminal, or a fault. */
 export type ExampleStep = { readonly text: string } & (

@@ -2,7 +2,7 @@
 import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { machineNamed } from '../../state/rows.ts';
-import { cutPeers } from '../canvas/cut-off.ts';
+import { cutPeers } from '../shared/cut-off.ts';
 
 /** Returns true if the request got through a node or a link that has failed since. */
 export function hasPathFailedSince(snapshot: Snapshot, { flow, drop, delivery, entry, task }: Route): boolean {

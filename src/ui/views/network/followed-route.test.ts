@@ -7,8 +7,8 @@ import { example, follow, stepSnapshots } from '../../../testing/fixtures/worker
 import type { Viewer } from '../../../testing/fixtures/worker/viewer.ts';
 import { followedAt } from '../../state/followed.ts';
 import type { Box, Point } from '../../state/geometry.ts';
-import { pointAt } from '../canvas/request/request-trail.ts';
 import { packetRestFraction, placeBoxOf, stepLine } from '../parts/wiring/step-lines.ts';
+import { pointAt } from '../shared/request/request-trail.ts';
 import { followedRoute, machineOf } from './followed-route.ts';
 import { mechanismAt, packetModel } from './packet-model.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { BalancerView, EndpointView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { gapsOf } from '../canvas/backends/gossip-gap.ts';
+import { gapsOf } from '../shared/backends/gossip-gap.ts';
 import { gapSentences } from './gossip-text.ts';
 
 const endpoint = (task: string, machine: string, binding: EndpointView['binding'] = 'enabled'): EndpointView => ({

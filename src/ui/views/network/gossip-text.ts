@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { GossipView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { withoutIds } from '../../../protocol/task-slot.ts';
-import { gapsOf } from '../canvas/backends/gossip-gap.ts';
+import { gapsOf } from '../shared/backends/gossip-gap.ts';
 
 /** Groups pairs by their subject. Returns each subject with its first node and its number of nodes. */
 function groupBySubject(pairs: readonly (readonly [subject: string, node: string])[]): [string, string, number][] {

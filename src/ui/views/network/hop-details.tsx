@@ -8,9 +8,9 @@ import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
 import { well } from '../../components/surfaces.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { backendsAt } from '../canvas/backends/backends.ts';
-import { PacketHeaders, Readability } from '../canvas/request/packet-headers.tsx';
 import { BackendList } from '../parts/backends/backend-list.tsx';
+import { backendsAt } from '../shared/backends/backends.ts';
+import { PacketHeaders, Readability } from '../shared/request/packet-headers.tsx';
 import { decapsulates, hopExplanation, hopTitle, inspectCommands } from './hop-text.ts';
 import { useViewContext } from './view-context.ts';
 
@@ -29,7 +29,7 @@ export function HopDetails({ route, index }: { route: Route; index: number }): J
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
     <div tabIndex={0} className="flex min-h-0 flex-1 flex-col gap-1.5 overflow-y-auto px-3 pb-2 text-small *:flex-none">
       <div aria-live="polite">
-        <h3 className={`text-lens font-bold ${hop.result === 'dropped' ? 'text-danger' : ''}`}>{hopTitle(hop)}</h3>
+        <h3 className={`text-prominent font-bold ${hop.result === 'dropped' ? 'text-danger' : ''}`}>{hopTitle(hop)}</h3>
         <p className="break-words text-t2">{rule}</p>
       </div>
       {drop && <p>{drop}</p>}

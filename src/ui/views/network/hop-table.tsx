@@ -5,7 +5,7 @@ import { nodeName, stageName, targetName } from '../../../diagnosis/requests/nam
 import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import { card } from '../../components/surfaces.ts';
-import { StepAddresses } from '../canvas/request/step-addresses.tsx';
+import { StepAddresses } from '../shared/request/step-addresses.tsx';
 import { CopyButton, HopDetails } from './hop-details.tsx';
 import { changeText, elapsedText, hopTableText, hopTitle, locationOf, ruleText } from './hop-text.ts';
 import { useViewContext } from './view-context.ts';

@@ -12,7 +12,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { withoutIds } from '../../../protocol/task-slot.ts';
 import { hopRuleText } from '../../narration/hop-rule.ts';
-import { causeText, dropText, outcomeText, requestTitle } from '../canvas/request/route-text.ts';
+import { causeText, dropText, outcomeText, requestTitle } from '../shared/request/route-text.ts';
 
 /** Returns the bridge's network name, if known. One stage stands for docker_gwbridge, docker0 and user bridges. */
 const bridgeOf = ({ ruleCode }: Hop): string | null => ('bridge' in ruleCode ? ruleCode.bridge : null);

@@ -6,7 +6,6 @@
 import type { RequestedDrawings } from '../../../course/format/page-parts.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Box } from '../../state/geometry.ts';
-import { type Measure, translated } from '../canvas/geometry.ts';
 import { cardHeads } from '../parts/card-head.ts';
 import { excerptSize, fittingFrame, keepTopNodes } from '../parts/columns/excerpt.ts';
 import { fillArea, fillEvenly } from '../parts/columns/fill.ts';
@@ -18,6 +17,7 @@ import type { Tile } from '../parts/tile.ts';
 import { hostsPassed } from '../parts/wiring/parties.ts';
 import { placePorts } from '../parts/wiring/port-boxes.ts';
 import { innerSize, railsOf, type WiredCard, type WiredLayout } from '../parts/wiring/wired-layout.ts';
+import { type Measure, translated } from '../shared/geometry.ts';
 import { type NetworkScene, type SceneNode, sceneOf } from './scene.ts';
 import type { Subject } from './subject.ts';
 

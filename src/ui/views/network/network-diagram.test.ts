@@ -5,9 +5,9 @@ import { NetworkWorld, outside } from '../../../testing/fixtures/network-world.t
 import { networkOf } from '../../../testing/fixtures/ui/network.ts';
 import { layoutOf } from '../../../testing/fixtures/ui/overview.ts';
 import { overlaps } from '../../state/geometry.ts';
-import { lengthOf, pointAlong } from '../canvas/geometry.ts';
-import { boxAround, trailOf } from '../canvas/request/request-trail.ts';
 import { stepLine } from '../parts/wiring/step-lines.ts';
+import { lengthOf, pointAlong } from '../shared/geometry.ts';
+import { boxAround, trailOf } from '../shared/request/request-trail.ts';
 import { callsTo } from './direct-calls.ts';
 import { layoutNetwork } from './layout.ts';
 import { dnsRecords } from './scene.ts';

@@ -12,10 +12,10 @@ import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { isComparisonFrame } from '../../state/is-comparison-frame.ts';
 import { useRequestedPanels } from '../../state/requested-panels.ts';
-import { isCompactView } from '../canvas/compact-view.ts';
-import { ScrollCue } from '../canvas/scroll-cue.tsx';
-import { useCutStripHeight } from '../canvas/tools/cut-strip.tsx';
 import { useStage } from '../parts/columns/use-stage.ts';
+import { isCompactView } from '../shared/compact-view.ts';
+import { ScrollCue } from '../shared/scroll-cue.tsx';
+import { useCutStripHeight } from '../shared/tools/cut-strip.tsx';
 import { ExampleBar } from './example-bar.tsx';
 import { Heading } from './heading.tsx';
 import { HopTable } from './hop-table.tsx';
@@ -104,7 +104,7 @@ function Details({ showsNetworks, setShowsNetworks }: NetworksSwitch): JSX.Eleme
         (route ? (
           <HopTable route={route} />
         ) : (
-          <p className="m-auto max-w-prose px-4 text-center text-lens text-t2">
+          <p className="m-auto max-w-prose px-4 text-center text-prominent text-t2">
             {t`After a request, this table lists every iptables rule, bridge and tunnel that its packet passed.`}
           </p>
         ))}

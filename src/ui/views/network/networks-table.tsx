@@ -12,19 +12,19 @@ import { NO_SERVICE } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { serviceWithId } from '../../state/rows.ts';
-import { backendsOf, isListed } from '../canvas/backends/backends.ts';
-import { gapsOf } from '../canvas/backends/gossip-gap.ts';
-import { useElementSize } from '../canvas/element-size.ts';
-import { TASK_SURFACE } from '../canvas/hue-style.ts';
-import { nodeProblems } from '../canvas/node-problems.ts';
-import { objectProps } from '../canvas/objects/object-props.ts';
-import { useNetworkColour } from '../canvas/request/network-colour.ts';
-import { openPorts } from '../canvas/request/published-ports.ts';
-import { conditionOn, problemText } from '../canvas/task-condition.ts';
-import { useShortNames } from '../canvas/task-names.ts';
 import { BackendList } from '../parts/backends/backend-list.tsx';
 import { useHighlight } from '../parts/highlight.ts';
 import { useTaskStyle } from '../parts/task-style.ts';
+import { backendsOf, isListed } from '../shared/backends/backends.ts';
+import { gapsOf } from '../shared/backends/gossip-gap.ts';
+import { useElementSize } from '../shared/element-size.ts';
+import { TASK_SURFACE } from '../shared/hue-style.ts';
+import { nodeProblems } from '../shared/node-problems.ts';
+import { objectProps } from '../shared/objects/object-props.ts';
+import { useNetworkColour } from '../shared/request/network-colour.ts';
+import { openPorts } from '../shared/request/published-ports.ts';
+import { conditionOn, problemText } from '../shared/task-condition.ts';
+import { useShortNames } from '../shared/task-names.ts';
 import { gapSentences, membershipSentences } from './gossip-text.ts';
 import { LoadMeter, rateText } from './load-meter.ts';
 import { useViewContext } from './view-context.ts';
@@ -137,7 +137,7 @@ function NodeButton({ name }: { name: string }): JSX.Element {
       type="button"
       {...objectProps(`machine:${name}`)}
       data-highlight={useHighlight(`machine:${name}`)}
-      className={`h-6 rounded-control text-lens font-bold phone:h-11 ${OUTLINE}`}
+      className={`h-6 rounded-control text-prominent font-bold phone:h-11 ${OUTLINE}`}
     >
       {name}
     </button>

@@ -9,11 +9,6 @@ import { type CSSProperties, type JSX, type ReactNode, useLayoutEffect, useState
 import type { Route } from '../../../diagnosis/requests/route.ts';
 import { type Followed, onStoryTime } from '../../state/followed.ts';
 import { machineNamed, splitRef, taskWithId } from '../../state/rows.ts';
-import { backendsAt } from '../canvas/backends/backends.ts';
-import { useMeasure } from '../canvas/measure.ts';
-import { useNetworkColour } from '../canvas/request/network-colour.ts';
-import { PacketHeaders, Readability } from '../canvas/request/packet-headers.tsx';
-import { useShortNames } from '../canvas/task-names.ts';
 import { BackendList, rowsThatFit } from '../parts/backends/backend-list.tsx';
 import { CardTile } from '../parts/columns/card-tile.tsx';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
@@ -21,6 +16,11 @@ import { allServiceStyles } from '../parts/columns/service-styles.ts';
 import { TILE_SIZES } from '../parts/sizes.ts';
 import { lineTileWidth, tileFace } from '../parts/tile-face.ts';
 import { partyTile } from '../parts/wiring/parties.ts';
+import { backendsAt } from '../shared/backends/backends.ts';
+import { useMeasure } from '../shared/measure.ts';
+import { useNetworkColour } from '../shared/request/network-colour.ts';
+import { PacketHeaders, Readability } from '../shared/request/packet-headers.tsx';
+import { useShortNames } from '../shared/task-names.ts';
 import type { Mechanism, MechanismId } from './mechanisms.ts';
 import { mechanismAt, type PacketModel, packetModel } from './packet-model.ts';
 import { TUNNEL_PARTS, type TunnelCrossing } from './tunnel-crossing.ts';
@@ -141,7 +141,7 @@ export function PacketPicture({ route }: { route: Route }): JSX.Element {
 function HostName({ name, address }: { name?: string | null; address?: string }): JSX.Element {
   return (
     <p translate="no" className="flex flex-wrap items-baseline gap-x-1.5">
-      <b className="text-lens in-data-compact:text-small">{name}</b>
+      <b className="text-prominent in-data-compact:text-small">{name}</b>
       <code className="text-t2">{address}</code>
     </p>
   );

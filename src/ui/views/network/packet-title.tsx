@@ -2,9 +2,9 @@
 import type { JSX } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Followed } from '../../state/followed.ts';
-import { useServiceHue } from '../canvas/backends/service-hue.ts';
-import { useHueStyle } from '../canvas/hue-style.ts';
-import { packetLabel } from '../canvas/request/step-labels.ts';
+import { useServiceHue } from '../shared/backends/service-hue.ts';
+import { useHueStyle } from '../shared/hue-style.ts';
+import { packetLabel } from '../shared/request/step-labels.ts';
 
 export function PacketTitle({ followed, snapshot }: { followed: Followed; snapshot: Snapshot }): JSX.Element {
   const { step } = followed;

@@ -2,9 +2,9 @@
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useDrawings } from '../../state/drawings.ts';
-import { useMeasure } from '../canvas/measure.ts';
-import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
+import { useMeasure } from '../shared/measure.ts';
+import { ScrollCue } from '../shared/scroll-cue.tsx';
 import { ExampleBar } from './example-bar.tsx';
 import { layoutNetwork } from './layout.ts';
 import { NetworkDiagram } from './network-diagram.tsx';

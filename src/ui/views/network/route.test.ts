@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { isOutdated, routeOf } from '../../../diagnosis/requests/route.ts';
 import type { FlowOrigin } from '../../../protocol/network-view.ts';
 import { NetworkWorld, outside } from '../../../testing/fixtures/network-world.ts';
-import { endNotes, routeText } from '../canvas/request/route-text.ts';
+import { endNotes, routeText } from '../shared/request/route-text.ts';
 import { changeText, hopExplanation, hopTableText, hopTitle, inspectCommands } from './hop-text.ts';
 
 const shell: FlowOrigin = { kind: 'host', machine: 'node1' };

@@ -6,13 +6,13 @@ import type { RequestedDrawings } from '../../../course/format/page-parts.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { BalancerView, EndpointView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { isUnbalanced } from '../canvas/backends/subject.ts';
 import { type ShownRows, tilesByMachine } from '../parts/columns/node-tiles.ts';
 import { type ColumnPlan, columnPlan } from '../parts/columns/plan.ts';
 import { allServiceStyles } from '../parts/columns/service-styles.ts';
 import type { Tile } from '../parts/tile.ts';
 import { stepsThrough, withRouteStops } from '../parts/wiring/parties.ts';
 import { type WiredNode, wiredNode } from '../parts/wiring/wired-node.ts';
+import { isUnbalanced } from '../shared/backends/subject.ts';
 import type { Subject } from './subject.ts';
 
 export interface SceneNode extends WiredNode {

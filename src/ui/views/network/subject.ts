@@ -10,7 +10,7 @@ import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { currentOf } from '../../../protocol/story.ts';
 import type { Followed } from '../../state/followed.ts';
 import { serviceWithId } from '../../state/rows.ts';
-import { type PublishedPort, publishedPorts } from '../canvas/request/published-ports.ts';
+import { type PublishedPort, publishedPorts } from '../shared/request/published-ports.ts';
 import { asFollowedRequest } from './as-followed-request.ts';
 import { lastRouteToAddress } from './direct-calls.ts';
 import { hasPathFailedSince } from './failed-path.ts';

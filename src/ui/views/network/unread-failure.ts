@@ -3,8 +3,8 @@ import { useEffect, useState } from 'react';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { hasFailed } from '../canvas/backends/balanced-requests.ts';
-import { screenToVirtualTime } from '../canvas/marks/mark.ts';
+import { hasFailed } from '../shared/backends/balanced-requests.ts';
+import { screenToVirtualTime } from '../shared/marks/mark.ts';
 import { useNetworkView } from './view-state.ts';
 
 const READING_MS = 4000;

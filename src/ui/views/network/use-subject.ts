@@ -6,7 +6,7 @@ import type { FlowView } from '../../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { type Followed, followedAt, useFollowed } from '../../state/followed.ts';
-import { useRequestedService } from '../canvas/requested-service.ts';
+import { useRequestedService } from '../shared/requested-service.ts';
 import { shownFlow } from './shown-request.ts';
 import { type Subject, subjectOf } from './subject.ts';
 import { useUnreadFailure } from './unread-failure.ts';

@@ -4,11 +4,11 @@
  */
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../state/geometry.ts';
-import { firstThatFits, fitOrTruncate, rulerOf } from '../canvas/fit-text.ts';
-import type { Measure } from '../canvas/geometry.ts';
-import type { StatusLine } from '../canvas/node-line.ts';
-import type { NodeStatus } from '../canvas/node-status.ts';
-import { wrapName } from '../canvas/short-names.ts';
+import { firstThatFits, fitOrTruncate, rulerOf } from '../shared/fit-text.ts';
+import type { Measure } from '../shared/geometry.ts';
+import type { StatusLine } from '../shared/node-line.ts';
+import type { NodeStatus } from '../shared/node-status.ts';
+import { wrapName } from '../shared/short-names.ts';
 import { CARD_FORMS, type CardForm, LINE_HEIGHT, MIN_TARGET_SIZE, SMALL_FONT_SIZE } from './sizes.ts';
 
 export interface CardNode extends NodeStatus {

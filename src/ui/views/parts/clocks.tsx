@@ -7,9 +7,9 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
 import { onTick, tickAfter } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
-import { TIME_PLACEHOLDER } from '../canvas/node-line.ts';
-import { type Countdown, secondsText } from '../canvas/node-status.ts';
-import { downTimer, electionTimer, type Timer } from '../canvas/node-timer.ts';
+import { TIME_PLACEHOLDER } from '../shared/node-line.ts';
+import { type Countdown, secondsText } from '../shared/node-status.ts';
+import { downTimer, electionTimer, type Timer } from '../shared/node-timer.ts';
 
 /** The ring empties in this many steps; finer ones would cost repaints that nobody sees. */
 const RING_STEPS = 48;

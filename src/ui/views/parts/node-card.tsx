@@ -1,9 +1,9 @@
 /** Renders a node's card: a box with its role badge, name, status line and power button. Views add the contents. */
 
 import type { ComponentProps, JSX } from 'react';
-import { NodePowerButton } from '../canvas/controls/power-button.tsx';
-import { boxStyle } from '../canvas/geometry.ts';
-import { TIME_PLACEHOLDER } from '../canvas/node-line.ts';
+import { NodePowerButton } from '../shared/controls/power-button.tsx';
+import { boxStyle } from '../shared/geometry.ts';
+import { TIME_PLACEHOLDER } from '../shared/node-line.ts';
 import type { CardHead, CardNode } from './card-head.ts';
 import { CountdownText } from './clocks.tsx';
 import type { Highlight } from './highlight.ts';

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { CircleDashed, Crown, Hand, Laptop, type LucideIcon, PowerOff, Server, ServerOff, Shield } from 'lucide-react';
 import type { ComponentProps, CSSProperties, JSX } from 'react';
-import { conditionNote } from '../canvas/node-condition.ts';
+import { conditionNote } from '../shared/node-condition.ts';
 import type { CardNode } from './card-head.ts';
 import { ElectionRing } from './clocks.tsx';
 

@@ -23,7 +23,7 @@ import {
 import type { JSX } from 'react';
 import type { ImageKind } from '../../../images/kinds/image-kind.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
-import type { TaskLook } from '../canvas/task-condition.ts';
+import type { TaskLook } from '../shared/task-condition.ts';
 import { useTaskStyle } from './task-style.ts';
 import { kindOf } from './tile.ts';
 import './parts.css';

@@ -1,7 +1,7 @@
 /** Maps a task's `look` (its visual state) to colours and borders, for the DOM, the exports and the canvas map. */
 import { serviceIdentity } from '../../look/identity.ts';
 import { type Palette, palettes, type Theme } from '../../look/palette.ts';
-import type { TaskLook } from '../canvas/task-condition.ts';
+import type { TaskLook } from '../shared/task-condition.ts';
 
 interface LookStyle {
   /** `hue` is the service's colour: a tint of it on a tile, and all of it on a square. */

@@ -1,9 +1,9 @@
 /** Decides what fits on a tile (a task's box), its "face": first the name, then an unusual state, then the icon. */
 import { t } from '@lingui/core/macro';
 import { heldDataText } from '../../state/held-data.ts';
-import { firstThatFits, rulerOf } from '../canvas/fit-text.ts';
-import type { Measure } from '../canvas/geometry.ts';
-import { wordsOf, wrapName } from '../canvas/short-names.ts';
+import { firstThatFits, rulerOf } from '../shared/fit-text.ts';
+import type { Measure } from '../shared/geometry.ts';
+import { wordsOf, wrapName } from '../shared/short-names.ts';
 import { MIN_TARGET_SIZE, PROBES_WIDTH, SMALL_FONT_SIZE, TILE_SIZES, type TileSize } from './sizes.ts';
 import type { Tile } from './tile.ts';
 

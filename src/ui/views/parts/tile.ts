@@ -12,8 +12,8 @@ import { hasSlot } from '../../../protocol/task-slot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { openHostPorts, portText } from '../../state/host-ports.ts';
 import { taskName } from '../../state/rows.ts';
-import { containerCondition, type TaskCondition } from '../canvas/task-condition.ts';
-import { isUnplaceable } from '../canvas/task-states.ts';
+import { containerCondition, type TaskCondition } from '../shared/task-condition.ts';
+import { isUnplaceable } from '../shared/task-states.ts';
 
 /** A line of text that an optional overlay adds to a tile or to a node's card. */
 export interface Detail {

@@ -7,7 +7,7 @@ import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useRaftPanel } from '../../state/raft-panel.ts';
-import { ScrollCue } from '../canvas/scroll-cue.tsx';
+import { ScrollCue } from '../shared/scroll-cue.tsx';
 import { decisionsOf } from './decisions.ts';
 import { LogTable } from './log-table.tsx';
 import type { Manager } from './managers.ts';

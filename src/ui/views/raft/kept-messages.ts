@@ -2,7 +2,7 @@
 import type { Micros } from '../../../protocol/events.ts';
 import { KEPT_RAFT_MESSAGES } from '../../../protocol/raft-messages.ts';
 import type { MessageView, Snapshot } from '../../../protocol/snapshot.ts';
-import { endOf } from '../canvas/marks/message-marks.ts';
+import { endOf } from '../shared/marks/message-marks.ts';
 
 export const isHeartbeat = ({ kind }: MessageView): boolean => kind.startsWith('raft.heartbeat');
 

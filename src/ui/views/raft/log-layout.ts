@@ -1,6 +1,6 @@
 /** Fits the log table into its region. Lengths are in em, so that presentation mode only changes the font size. */
 import type { RaftLogView } from '../../../protocol/snapshot.ts';
-import type { Size } from '../canvas/element-size.ts';
+import type { Size } from '../shared/element-size.ts';
 import { type LogColumn, logColumns } from './log-columns.ts';
 
 /** An entry's name has one line, two lines, or two lines of larger text. */

@@ -8,7 +8,7 @@ import type { RaftView } from '../../../protocol/snapshot.ts';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useSettings } from '../../state/settings.ts';
-import { useElementSize } from '../canvas/element-size.ts';
+import { useElementSize } from '../shared/element-size.ts';
 import { BAR_HEIGHT, LogBars } from './log-bars.tsx';
 import { LogCell } from './log-cell.tsx';
 import { highestCommit, type LogColumn } from './log-columns.ts';

@@ -11,8 +11,8 @@ import { useHasLesson } from '../../state/activity/activity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
-import { PowerButton } from '../canvas/controls/power-button.tsx';
-import { boxStyle } from '../canvas/geometry.ts';
+import { PowerButton } from '../shared/controls/power-button.tsx';
+import { boxStyle } from '../shared/geometry.ts';
 import { isRunning, type Manager } from './managers.ts';
 
 interface Props {

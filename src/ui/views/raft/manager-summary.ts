@@ -3,9 +3,9 @@ import { t } from '@lingui/core/macro';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { machineNamed } from '../../state/rows.ts';
-import { byUrgency } from '../canvas/node-line.ts';
-import type { NodeTone, StatusNote } from '../canvas/node-status.ts';
 import { cardNode } from '../parts/columns/plan.ts';
+import { byUrgency } from '../shared/node-line.ts';
+import type { NodeTone, StatusNote } from '../shared/node-status.ts';
 
 export interface ManagerSummary {
   role: string;

@@ -4,7 +4,7 @@ import { isMemberOf } from '../../../diagnosis/assessment/quorum.ts';
 import { logOf } from '../../../docker/raft-logs.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, RaftLogView, RaftRole, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
-import { isAlive } from '../canvas/node-status.ts';
+import { isAlive } from '../shared/node-status.ts';
 
 export interface Manager {
   name: string;

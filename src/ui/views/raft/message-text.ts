@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { raftMessageType } from '../../../protocol/raft-messages.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
-import { messageLabel } from '../canvas/marks/raft-message-label.ts';
+import { messageLabel } from '../shared/marks/raft-message-label.ts';
 import { entryText } from './log-entries.ts';
 
 export function shortLabel({ kind, ok, raft = {} }: MessageView): string {

@@ -18,8 +18,8 @@ import { useFilter } from '../../state/filter.ts';
 import { useGuide, useIsUnguided } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { loadScenario } from '../../state/worker-client.ts';
-import { FilterControl } from '../canvas/controls/filter-control.tsx';
-import { useHasToolsInCorner } from '../canvas/tools/use-tools-corner.ts';
+import { FilterControl } from '../shared/controls/filter-control.tsx';
+import { useHasToolsInCorner } from '../shared/tools/use-tools-corner.ts';
 import { ExperimentMenu } from './experiment.tsx';
 
 export function RaftBar({ count }: { count: number }): JSX.Element {

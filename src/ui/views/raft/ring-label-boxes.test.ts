@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { placeLabels } from '../canvas/labels/place-labels.ts';
+import { placeLabels } from '../shared/labels/place-labels.ts';
 import { candidatesBeside, candidatesOnLink, ringBounds, ringObstacles } from './ring-label-boxes.ts';
 import { layoutHeldRing } from './ring-layout.ts';
 

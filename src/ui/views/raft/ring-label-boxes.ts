@@ -1,8 +1,8 @@
 /** Gives `placeLabels` the ring's obstacles, and the candidate boxes for its labels. Lengths are in pixels. */
 
 import type { Box, Point } from '../../state/geometry.ts';
-import { clampedInto, shiftedCopies } from '../canvas/labels/place-labels.ts';
-import { boxAround } from '../canvas/request/request-trail.ts';
+import { clampedInto, shiftedCopies } from '../shared/labels/place-labels.ts';
+import { boxAround } from '../shared/request/request-trail.ts';
 import { pointOnLink, type RingLayout, timerLabelOf } from './ring-layout.ts';
 
 type Size = Pick<Box, 'w' | 'h'>;

@@ -2,10 +2,10 @@
 import { type JSX, type MouseEvent, useCallback, useRef } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
-import { CENTRED_CLASSES } from '../canvas/marks/dot.ts';
-import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
-import type { FrameInput } from '../canvas/marks/sprite.ts';
-import { useMeasure } from '../canvas/measure.ts';
+import { CENTRED_CLASSES } from '../shared/marks/dot.ts';
+import { useMarkLayer } from '../shared/marks/mark-layer.ts';
+import type { FrameInput } from '../shared/marks/sprite.ts';
+import { useMeasure } from '../shared/measure.ts';
 import { raftMessages } from './kept-messages.ts';
 import { openMessages } from './message-card.tsx';
 import { type RingContext, ringFrame } from './ring-frame.ts';

@@ -5,10 +5,10 @@ import { type JSX, useLayoutEffect, useRef } from 'react';
 import { useHeadline } from '../../state/caption-subject.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { onTick } from '../../state/ui-tick.ts';
-import { NodeSymbol } from '../canvas/node-symbol.tsx';
-import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import { currentTimer, ElectionRing } from '../parts/clocks.tsx';
 import { ROLE_ICONS, roleHint, roleOf } from '../parts/role-badge.tsx';
+import { NodeSymbol } from '../shared/node-symbol.tsx';
+import { objectProps, useEmphasis } from '../shared/objects/object-props.ts';
 import { timerText } from './labels.ts';
 import { ManagerButtons } from './manager-buttons.tsx';
 import { type ManagerSummary, useManagerSummary } from './manager-summary.ts';
@@ -67,7 +67,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
         >
           <span className={`flex w-full min-w-0 flex-col items-center ${TEXT_COLOURS[tone] ?? ''}`}>
             {(isLarge || !hasTimer) && <Icon size={isLarge ? 20 : 13} aria-hidden="true" />}
-            <b className={`max-w-[82%] truncate ${isLarge ? 'text-heading/5' : 'text-lens/4'}`}>{name}</b>
+            <b className={`max-w-[82%] truncate ${isLarge ? 'text-heading/5' : 'text-prominent/4'}`}>{name}</b>
             <span className={`px-1 font-semibold ${text}`}>{role}</span>
             {term !== undefined && (
               <span data-hint={t`Term: a number that rises with every election`} className={text}>

@@ -5,7 +5,7 @@ import { timeText } from '../../narration/time-text.ts';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { useThrottled } from '../../state/hooks.ts';
-import { useElementSize } from '../canvas/element-size.ts';
+import { useElementSize } from '../shared/element-size.ts';
 import { type ChartedMessages, chartedMessages } from './kept-messages.ts';
 import { type Row, recentRows } from './sequence.ts';
 import { Lifelines, SequenceRow } from './sequence-row.tsx';

@@ -3,9 +3,9 @@ import { plural, t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { messageLabel } from '../canvas/marks/raft-message-label.ts';
-import { conditionNote } from '../canvas/node-condition.ts';
 import { roleHint } from '../parts/role-badge.tsx';
+import { messageLabel } from '../shared/marks/raft-message-label.ts';
+import { conditionNote } from '../shared/node-condition.ts';
 import { raftMessages } from './kept-messages.ts';
 import { openMessages } from './message-card.tsx';
 import {

@@ -3,12 +3,12 @@
  * node, which stands below them, or beside them if the nodes are rows.
  */
 import type { Box } from '../../state/geometry.ts';
-import { type Ruler, rulerOf } from '../canvas/fit-text.ts';
-import type { Measure } from '../canvas/geometry.ts';
 import { type CardHead, cardHeads } from '../parts/card-head.ts';
 import { type FilledArea, fillArea, fillEvenly } from '../parts/columns/fill.ts';
 import type { ColumnFrame } from '../parts/columns/frame.ts';
 import { SMALL_FONT_SIZE } from '../parts/sizes.ts';
+import { type Ruler, rulerOf } from '../shared/fit-text.ts';
+import type { Measure } from '../shared/geometry.ts';
 import type { SceneNode, SchedulerScene } from './scene.ts';
 
 /** A node's card. `box` is its position in the diagram, and its other boxes are relative to that. */

@@ -7,7 +7,7 @@ import { type JSX, useEffect } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { heartbeatLog, startHeartbeatLog } from '../../state/heartbeats.ts';
-import { objectProps } from '../canvas/objects/object-props.ts';
+import { objectProps } from '../shared/objects/object-props.ts';
 import { heartbeatRows, statusText } from './heartbeats.ts';
 import { Legend, TimeChart } from './time-chart.tsx';
 import { useTimeWindow } from './time-window.ts';

@@ -9,7 +9,7 @@ import { isCountdownIdle } from '../../../diagnosis/facts/countdown.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { NodeView, Snapshot } from '../../../protocol/snapshot.ts';
 import type { Heartbeat } from '../../state/heartbeats.ts';
-import { missedHeartbeats } from '../canvas/node-problems.ts';
+import { missedHeartbeats } from '../shared/node-problems.ts';
 
 /** In a cluster with more nodes than this, only those that miss heartbeats are shown, or else those that are Down. */
 const MAX_ROWS = 7;

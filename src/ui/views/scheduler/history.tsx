@@ -7,7 +7,7 @@ import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useRequestedPanels } from '../../state/requested-panels.ts';
 import { reservedByNode } from '../../state/reservations.ts';
-import { useElementSize } from '../canvas/element-size.ts';
+import { useElementSize } from '../shared/element-size.ts';
 import { HeartbeatChart } from './heartbeat-chart.tsx';
 import { ReservationTable } from './reservation-table.tsx';
 import { TaskHistory } from './task-history.tsx';

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { TableHead } from '../../components/table-head.tsx';
-import { objectProps } from '../canvas/objects/object-props.ts';
+import { objectProps } from '../shared/objects/object-props.ts';
 
 export function NodeTable(props: { columns: readonly string[]; note: string; children: ReactNode }): JSX.Element {
   return (

@@ -17,7 +17,7 @@ import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { taskName, taskWithId } from '../../state/rows.ts';
-import { briefRejection } from '../canvas/brief-rejection.ts';
+import { briefRejection } from '../shared/brief-rejection.ts';
 
 export interface RankedNode {
   node: string;

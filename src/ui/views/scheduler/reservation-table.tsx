@@ -15,10 +15,10 @@ import {
   shareText,
 } from '../../state/reservations.ts';
 import { serviceWithId, taskName } from '../../state/rows.ts';
-import { TASK_SURFACE } from '../canvas/hue-style.ts';
-import { objectProps } from '../canvas/objects/object-props.ts';
-import { taskCondition } from '../canvas/task-condition.ts';
 import { useTaskStyle } from '../parts/task-style.ts';
+import { TASK_SURFACE } from '../shared/hue-style.ts';
+import { objectProps } from '../shared/objects/object-props.ts';
+import { taskCondition } from '../shared/task-condition.ts';
 import { NodeName, NodeTable } from './node-table.tsx';
 
 /** A larger cluster shows its fullest nodes. */

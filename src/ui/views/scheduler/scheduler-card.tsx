@@ -1,11 +1,11 @@
 /** Draws a node's card in the Scheduler view, with its tasks and the verdict on it. */
 import { Crown } from 'lucide-react';
 import type { JSX } from 'react';
-import { boxStyle } from '../canvas/geometry.ts';
 import { CountdownText } from '../parts/clocks.tsx';
 import { CardTile, Headings } from '../parts/columns/card-tile.tsx';
 import { useHighlight } from '../parts/highlight.ts';
 import { NodeCard } from '../parts/node-card.tsx';
+import { boxStyle } from '../shared/geometry.ts';
 import { type Card, VERDICT_LINE_HEIGHT } from './cards.ts';
 import type { SchedulerScene } from './scene.ts';
 

@@ -1,5 +1,5 @@
 /** The Scheduler view draws one decision on the nodes or, under Details, shows its table and the task history. */
-import { useHasToolsInCorner } from '../canvas/tools/use-tools-corner.ts';
+import { useHasToolsInCorner } from '../shared/tools/use-tools-corner.ts';
 import './scheduler.css';
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useState } from 'react';
@@ -10,14 +10,14 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { useRequestedPanels } from '../../state/requested-panels.ts';
-import { isCompactView } from '../canvas/compact-view.ts';
-import { FilterControl } from '../canvas/controls/filter-control.tsx';
-import { useElementSize } from '../canvas/element-size.ts';
-import { useFailingServices } from '../canvas/failing-services.ts';
-import { ScrollCue } from '../canvas/scroll-cue.tsx';
-import { useCutStripHeight } from '../canvas/tools/cut-strip.tsx';
 import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
 import { useStage } from '../parts/columns/use-stage.ts';
+import { isCompactView } from '../shared/compact-view.ts';
+import { FilterControl } from '../shared/controls/filter-control.tsx';
+import { useElementSize } from '../shared/element-size.ts';
+import { useFailingServices } from '../shared/failing-services.ts';
+import { ScrollCue } from '../shared/scroll-cue.tsx';
+import { useCutStripHeight } from '../shared/tools/cut-strip.tsx';
 import { DecisionArrows } from './decision-arrows.tsx';
 import { DecisionTable } from './decision-table.tsx';
 import { Explanation, GeneralRule, Heading } from './explanation.tsx';

@@ -6,8 +6,8 @@ import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { Menu } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { serviceStatusIn } from '../../state/service-status.ts';
-import { useShortNames } from '../canvas/task-names.ts';
 import { ServiceIcon } from '../parts/task-icon.tsx';
+import { useShortNames } from '../shared/task-names.ts';
 
 interface Props {
   services: readonly ServiceView[];

@@ -10,7 +10,7 @@ import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { imageChange } from '../../../protocol/image-change.ts';
 import type { ServiceView, Snapshot, TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
 import { objectId } from '../../narration/event-subjects.ts';
-import { hasEnded } from '../canvas/task-states.ts';
+import { hasEnded } from '../shared/task-states.ts';
 
 /** How a state is drawn: not on a node yet, being started by an agent, running, or with the desired state Shutdown. */
 export type Phase = 'planned' | 'working' | 'running' | 'stopping';

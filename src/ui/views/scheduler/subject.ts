@@ -13,9 +13,9 @@ import { firstTriggerOf } from '../../../protocol/story.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { machineNamed, nodeOfMachine, taskName, taskWithId } from '../../state/rows.ts';
-import { dispatcherOf } from '../canvas/dispatcher-of.ts';
-import { nodeProblems } from '../canvas/node-problems.ts';
-import { isWantedDown } from '../canvas/task-states.ts';
+import { dispatcherOf } from '../shared/dispatcher-of.ts';
+import { nodeProblems } from '../shared/node-problems.ts';
+import { isWantedDown } from '../shared/task-states.ts';
 import { rejectingFiltersOf } from './placement.ts';
 
 export const STAGES = ['pending', ...TURN_STAGES] as const;

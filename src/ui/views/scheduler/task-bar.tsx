@@ -6,10 +6,10 @@ import { shortImageName, taskStateText } from '../../../diagnosis/words/docker-t
 import type { TaskStateName } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { taskWithId } from '../../state/rows.ts';
-import { TASK_SURFACE } from '../canvas/hue-style.ts';
-import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
-import type { TaskLook } from '../canvas/task-condition.ts';
 import { useTaskStyle } from '../parts/task-style.ts';
+import { TASK_SURFACE } from '../shared/hue-style.ts';
+import { objectProps, useEmphasis } from '../shared/objects/object-props.ts';
+import type { TaskLook } from '../shared/task-condition.ts';
 import type { Bar, Lane, Phase, Segment } from './slot-lanes.ts';
 import { Legend, type LegendItem, textWidth } from './time-chart.tsx';
 import type { TimeWindow } from './time-window.ts';

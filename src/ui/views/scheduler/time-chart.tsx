@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { timeText } from '../../narration/time-text.ts';
-import { clampedInto, placeLabels, shiftedCopies } from '../canvas/labels/place-labels.ts';
+import { clampedInto, placeLabels, shiftedCopies } from '../shared/labels/place-labels.ts';
 import type { AxisMark } from './slot-lanes.ts';
 import { axisStep } from './time-axis.ts';
 import type { TimeWindow } from './time-window.ts';

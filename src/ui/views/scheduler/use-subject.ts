@@ -12,8 +12,8 @@ import { useCapability } from '../../state/capabilities.ts';
 import { historyKey, useCluster } from '../../state/cluster-store.ts';
 import { eventsUpTo } from '../../state/event-log.ts';
 import { serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
-import { useRequestedService } from '../canvas/requested-service.ts';
-import { withoutStack } from '../canvas/short-names.ts';
+import { useRequestedService } from '../shared/requested-service.ts';
+import { withoutStack } from '../shared/short-names.ts';
 import { type Placement, placementOf, replacedHost } from './placement.ts';
 import {
   currentDecision,

@@ -22,7 +22,7 @@ export function AssignmentCopyPicker(): JSX.Element {
   );
   const unrelatedCopies = foundCopies.filter((copy) => !matchesResults(copy));
   return (
-    <section className={`grid max-w-[720px] grid-cols-1 justify-items-start gap-3 ${card} p-5 text-lens`}>
+    <section className={`grid max-w-[720px] grid-cols-1 justify-items-start gap-3 ${card} p-5 text-prominent`}>
       <h3 className="text-heading font-[650]">{t`Which is your copy of the assignment?`}</h3>
       <p>
         {t`The results say that they belong to “${title}” (${id}). They are graded against your copy, never against anything that a result brings along.`}

@@ -88,7 +88,7 @@ function Missed(props: { heading: ReactNode; lesson: Lesson; missed: number; chi
   const { heading, lesson, missed, children } = props;
   return (
     <div>
-      <h4 className="text-lens font-[650]">{heading}</h4>
+      <h4 className="text-prominent font-[650]">{heading}</h4>
       <p className="text-small text-t2">
         {lesson.title} · {plural(missed, { one: '# student missed this', other: '# students missed this' })}
       </p>

@@ -123,7 +123,7 @@ function GradingStatus({ roster, rejected }: { roster: Roster; rejected: number 
     other: '# results, graded on this computer. Nothing was uploaded.',
   });
   return (
-    <div className="text-lens text-t2">
+    <div className="text-prominent text-t2">
       <div className="flex min-h-6 flex-wrap items-center gap-x-2">
         <p role="status">{reading > 0 ? t`Reading the files …` : isWaiting ? progress : done > 0 && summary}</p>
         {isWaiting && !isStopped && (
@@ -158,7 +158,7 @@ function DropZone(): JSX.Element {
   return (
     <div className="grid justify-items-center gap-3 rounded-area border-2 border-dashed border-line2 px-6 py-16 text-center">
       <p className="text-heading font-[650]">{t`Drop the files that your students handed in`}</p>
-      <p className="max-w-[520px] text-lens text-t2">
+      <p className="max-w-[520px] text-prominent text-t2">
         {t`A folder with its subfolders, single files, or the zip from your learning platform. They are graded on this computer, and nothing is uploaded.`}
       </p>
       <div className="flex flex-wrap justify-center gap-2">
@@ -213,7 +213,7 @@ function ReplayLimits(): JSX.Element {
 function Alerts(): JSX.Element {
   const failure = useClassResults((state) => state.failure);
   const name = useWatchedRun(({ opening }) => opening?.result.name);
-  const classes = 'flex-none border-t border-line px-8 py-2 text-lens wrap-anywhere phone:px-4';
+  const classes = 'flex-none border-t border-line px-8 py-2 text-prominent wrap-anywhere phone:px-4';
   return (
     <>
       {name && <p role="status" className={`${classes} bg-accent-soft`}>{t`Opening the run of ${name} …`}</p>}

@@ -28,7 +28,7 @@ export function RosterView({ scheme, rows }: { scheme: MarkingScheme; rows: read
   const sorting = useClassResults((state) => state.sorting);
   const Arrow = sorting.isDescending ? ArrowDown : ArrowUp;
   return (
-    <table aria-label={t`Students`} className="w-full text-left text-lens phone:block">
+    <table aria-label={t`Students`} className="w-full text-left text-prominent phone:block">
       <thead className="top-0 z-10 bg-stage shadow-[inset_0_-1px_var(--line)] phone:block desktop:sticky">
         <tr className={`${phoneRowClasses} phone:justify-between phone:text-small`}>
           {(Object.keys(headings) as Column[]).map((column) => (

@@ -28,7 +28,7 @@ export function StudentDetails({ scheme, row }: { scheme: MarkingScheme; row: Gr
         return (
           <section key={id} aria-label={lesson.title} className="grid grid-cols-1 gap-1.5">
             <h3>
-              <b className="text-lens">{lesson.title}</b>{' '}
+              <b className="text-prominent">{lesson.title}</b>{' '}
               <span className="text-t2">· {[pointsText(item), helpText(item)].filter(Boolean).join(' · ')}</span>
             </h3>
             {item.failure ? (

@@ -70,7 +70,7 @@ async function openRun(run: StudentRun): Promise<void> {
   // A teacher who has closed the page meanwhile keeps their cluster. A session that fails to open reports that itself.
   if (useDialog.getState().dialog !== 'class-results' || !(await openSession({ file: replay.session! }))) return;
   await seekTo({ at: replay.began });
-  useCluster.getState().setView(lesson.steps[grade.step]!.lens ?? lesson.lens ?? 'cluster');
+  useCluster.getState().setView(lesson.steps[grade.step]!.view ?? lesson.view ?? 'cluster');
   const { inputs } = JSON.parse(replay.session!) as { inputs: { kind: string; at: Micros }[] };
   const commands = inputs.filter((input): input is TypedCommand => input.kind === 'typed' && input.at >= replay.began);
   useWatchedRun.setState({ watched: run, commands });

@@ -12,7 +12,7 @@ export function CourseMap({ progress, children }: { progress: Progress; children
   return (
     <>
       <div className="my-2 flex flex-wrap items-baseline gap-x-4 gap-y-1">
-        <h3 id="essentials" className="text-lens font-[650]">
+        <h3 id="essentials" className="text-prominent font-[650]">
           {essentials.title}
         </h3>
         <p className="mr-auto text-small text-t2">{t`Each lesson has its own cluster. Yours comes back when you leave.`}</p>
@@ -23,7 +23,7 @@ export function CourseMap({ progress, children }: { progress: Progress; children
           <LessonRow key={lesson.id} lesson={lesson} progress={progress} isCard />
         ))}
       </ol>
-      <h3 className="mt-3 mb-1 text-lens font-[650]">{t`Further lessons and exercises, all optional`}</h3>
+      <h3 className="mt-3 mb-1 text-prominent font-[650]">{t`Further lessons and exercises, all optional`}</h3>
       <div className="grid grid-cols-[repeat(auto-fit,minmax(210px,1fr))] gap-x-6">
         {tracks.map(({ title, chapters, lessons }) => {
           const hasExercises = isPuzzle(lessons[0]!.id);

@@ -18,7 +18,7 @@ export function OtherLessonsNote({ lessonId }: { lessonId: string }): JSX.Elemen
   const others = useReview().filter(({ asked }) => asked.lesson !== lessonId).length;
   if (others === 0) return null;
   return (
-    <p className="text-lens text-t2">
+    <p className="text-prominent text-t2">
       {plural(others, {
         one: 'The review includes # question from another lesson.',
         other: 'The review includes # questions from other lessons.',

@@ -84,7 +84,7 @@ function ReviewQuestion({ question, label, onNext }: ReviewQuestionProps): JSX.E
         <ContentBlock key={index} block={block} />
       ))}
       <QuestionCard {...{ label, predict, order, answer }} phase={answer ? 'judged' : 'open'} onAnswer={choose} />
-      <div role="status" className="text-lens">
+      <div role="status" className="text-prominent">
         {answer && (
           <p className={accentNote}>
             <AnswerFeedback predict={predict} answer={answer} />

@@ -4,8 +4,8 @@ import { zipSync } from 'fflate';
 import type { Scene } from '../../../../course/talks/scene.ts';
 import { slugOf } from '../../../../lib/slug.ts';
 import type { ExportJob } from '../../../components/export-job.tsx';
-import { exportClip } from '../../../views/canvas/export/export-clip.ts';
-import { pngOf, stageCanvas, stillPng } from '../../../views/canvas/export/still.ts';
+import { exportClip } from '../../../views/shared/export/export-clip.ts';
+import { pngOf, stageCanvas, stillPng } from '../../../views/shared/export/still.ts';
 import { usePresenter } from '../presenter-state.ts';
 import { walkScene } from './walk-scene.ts';
 

@@ -11,7 +11,7 @@ import type { ExportJob } from '../../../components/export-job.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { nextFrame } from '../../../state/first-paint.ts';
 import { useStories } from '../../../state/stories.ts';
-import { untilPainted } from '../../../views/canvas/painted.ts';
+import { untilPainted } from '../../../views/shared/painted.ts';
 import { beginTalk, isBusy, usePresenter } from '../presenter-state.ts';
 import { setTimeDriver } from '../scene-player.ts';
 import { showStoryStep } from '../scene-story.ts';

@@ -6,7 +6,7 @@ import { Button } from '../../../components/button.tsx';
 import { ExportJobDialog } from '../../../components/export-job.tsx';
 import { beatsShown, useCluster } from '../../../state/cluster-store.ts';
 import { isFollowing } from '../../../state/followed.ts';
-import type { MaskTexts } from '../../../views/canvas/export/still.ts';
+import type { MaskTexts } from '../../../views/shared/export/still.ts';
 import { exportRequestVideo, exportVideo } from './video.ts';
 
 interface Props {

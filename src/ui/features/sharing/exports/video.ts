@@ -8,8 +8,8 @@ import { seekTo, setPlaying, setSpeed } from '../../../actions/time-control.ts';
 import { beatsShown, isPast, requestedPlayback, useCluster } from '../../../state/cluster-store.ts';
 import { nextFrame } from '../../../state/first-paint.ts';
 import { call } from '../../../state/worker-client.ts';
-import { type ClipJob, exportClip } from '../../../views/canvas/export/export-clip.ts';
-import { untilPainted } from '../../../views/canvas/painted.ts';
+import { type ClipJob, exportClip } from '../../../views/shared/export/export-clip.ts';
+import { untilPainted } from '../../../views/shared/painted.ts';
 import { recentSpan, storySpan, type TimeSpan, videoProgress } from './video-span.ts';
 
 const clusterState = useCluster.getState;

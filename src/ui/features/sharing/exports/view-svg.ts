@@ -2,10 +2,10 @@
 
 import { palettes } from '../../../look/palette.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { svgOfSides } from '../../../views/canvas/export/both-sides.ts';
-import { captionText } from '../../../views/canvas/export/frame.ts';
-import { type MaskTexts, stillSvg } from '../../../views/canvas/export/still.ts';
-import { untilPainted } from '../../../views/canvas/painted.ts';
+import { svgOfSides } from '../../../views/shared/export/both-sides.ts';
+import { captionText } from '../../../views/shared/export/frame.ts';
+import { type MaskTexts, stillSvg } from '../../../views/shared/export/still.ts';
+import { untilPainted } from '../../../views/shared/painted.ts';
 
 export async function viewAsSvg(mask: MaskTexts): Promise<string> {
   await untilPainted();

@@ -16,7 +16,7 @@ import { Code } from '../../../components/code.tsx';
 import { Form, verbatim } from '../../../components/fields.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { taskName } from '../../../state/rows.ts';
-import { dropText } from '../../../views/canvas/request/route-text.ts';
+import { dropText } from '../../../views/shared/request/route-text.ts';
 import { type ShownPage, useBrowser } from './browser-state.ts';
 import { LoadGenerator } from './load-generator.tsx';
 import { PageView } from './page-view.tsx';

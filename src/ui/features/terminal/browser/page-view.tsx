@@ -20,7 +20,7 @@ type LiveFields = Readonly<Record<string, string>>;
 const tagClasses: Readonly<Record<string, string>> = {
   h1: 'mb-2 text-title font-[650]',
   h2: 'mt-3 mb-1 text-heading font-[650]',
-  h3: 'mt-2 mb-1 text-lens font-[650]',
+  h3: 'mt-2 mb-1 text-prominent font-[650]',
   h4: 'mt-2 text-body font-[650]',
   p: 'my-1.5',
   ul: 'my-1.5 list-disc pl-5',

@@ -24,7 +24,7 @@ export default function GlossaryDialog() {
         name={t`Definitions`}
         className="h-[min(640px,calc(100*var(--dvh)-172px))] overflow-y-auto border-t border-line"
       >
-        <dl className="text-lens">
+        <dl className="text-prominent">
           {entries.map(({ name, definition }) => (
             <div key={name} className="grid gap-x-4 border-b border-line py-2 pr-2 sm:grid-cols-[170px_1fr]">
               <dt className="font-[650]">{name}</dt>

@@ -39,7 +39,7 @@ export function Term({ id, children }: { id: string; children?: ReactNode }) {
       </span>
       {anchor && (
         <AnchoredPopover anchor={anchor} title={name} onClose={() => setAnchor(null)}>
-          <div className="w-72 max-w-full text-lens">
+          <div className="w-72 max-w-full text-prominent">
             <p className="font-[650]">{name}</p>
             <p className="mt-1">{definition}</p>
             {!isGraded && (

@@ -3,8 +3,8 @@
  * prefers spots that are clear of other lines and of the areas' edges.
  */
 import { type Box, overlaps } from '../../../state/geometry.ts';
-import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
-import { contains, placeLabels, shiftedCopies } from '../../canvas/labels/place-labels.ts';
+import { lengthOf, type Polyline, pointAlong } from '../../shared/geometry.ts';
+import { contains, placeLabels, shiftedCopies } from '../../shared/labels/place-labels.ts';
 import { ARROWHEAD_CLEARANCE, LABEL_HEIGHT } from './metrics.ts';
 import type { GraphArrow, PlacedArrow, PlacedGroup } from './types.ts';
 

@@ -3,7 +3,7 @@
  * rows), so they never cross a box. `u` runs along the columns and `v` along the rows.
  */
 import type { Box, Point } from '../../../state/geometry.ts';
-import { type Polyline, translated } from '../../canvas/geometry.ts';
+import { type Polyline, translated } from '../../shared/geometry.ts';
 import type { Route } from './grid.ts';
 import { heightOf, LANE_PITCH, type MeasuredGrid, type Span } from './measure-grid.ts';
 import { ARROWHEAD_CLEARANCE, LABEL_HEIGHT } from './metrics.ts';

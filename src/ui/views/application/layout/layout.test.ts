@@ -2,8 +2,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
-import type { Size } from '../../canvas/element-size.ts';
-import { contains } from '../../canvas/labels/place-labels.ts';
+import type { Size } from '../../shared/element-size.ts';
+import { contains } from '../../shared/labels/place-labels.ts';
 import { layOut } from './layout.ts';
 import type { GraphBox, GraphGroup, Layout, PlacedGroup } from './types.ts';
 

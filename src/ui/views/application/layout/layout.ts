@@ -10,8 +10,8 @@
 
 import { cached } from '../../../../lib/cached.ts';
 import type { Box } from '../../../state/geometry.ts';
-import type { Size } from '../../canvas/element-size.ts';
-import { translated } from '../../canvas/geometry.ts';
+import type { Size } from '../../shared/element-size.ts';
+import { translated } from '../../shared/geometry.ts';
 import { labelArrows } from './arrow-labels.ts';
 import { drawGrid } from './draw-grid.ts';
 import { type Grid, gridOf } from './grid.ts';

@@ -11,7 +11,7 @@
  *     +---------------------------------+
  *        column 0              column 1
  */
-import type { Size } from '../../canvas/element-size.ts';
+import type { Size } from '../../shared/element-size.ts';
 import type { Grid } from './grid.ts';
 import { ARROWHEAD_CLEARANCE, LABEL_HEIGHT } from './metrics.ts';
 import { networkRuns, type Run } from './network-runs.ts';

@@ -1,7 +1,7 @@
 /** Input and output of the Application view's layout. All lengths are CSS pixels. */
 import type { Box } from '../../../state/geometry.ts';
-import type { Size } from '../../canvas/element-size.ts';
-import type { Polyline } from '../../canvas/geometry.ts';
+import type { Size } from '../../shared/element-size.ts';
+import type { Polyline } from '../../shared/geometry.ts';
 import type { Metrics } from './metrics.ts';
 
 export interface GraphBox {

@@ -4,7 +4,7 @@
  */
 import type { Place, RequestStep } from '../../../../protocol/request-story.ts';
 import type { Box } from '../../../state/geometry.ts';
-import { type Polyline, translated } from '../../canvas/geometry.ts';
+import { type Polyline, translated } from '../../shared/geometry.ts';
 import type { DrawnCall } from '../diagram.ts';
 import type { Layout } from '../layout/types.ts';
 import { sectionOf } from '../line-geometry.ts';

@@ -2,7 +2,7 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { onStoryTime } from '../../../state/followed.ts';
 import type { Box } from '../../../state/geometry.ts';
-import { scrollIntoContainer } from '../../canvas/reveal.ts';
+import { scrollIntoContainer } from '../../shared/reveal.ts';
 
 type Ref = RefObject<HTMLElement | null>;
 

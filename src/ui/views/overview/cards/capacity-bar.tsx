@@ -1,8 +1,8 @@
 /** Renders a node's capacity as a bar that its tasks' reservations fill. A task that does not fit sticks out of it. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { useHueStyle } from '../../canvas/hue-style.ts';
 import { LabelledMark } from '../../parts/labelled-mark.tsx';
+import { useHueStyle } from '../../shared/hue-style.ts';
 import type { CapacityPlan, PlacedBlock } from '../layout/capacity-layout.ts';
 
 export function CapacityBar({ plan: { capacity, text, width, blocks } }: { plan: CapacityPlan }): JSX.Element {

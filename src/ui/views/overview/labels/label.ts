@@ -1,6 +1,6 @@
 /** Types for the Overview's static labels. A `LabelRequest` lists candidate boxes, and placement picks one or none. */
 import type { Box } from '../../../state/geometry.ts';
-import type { Label, Obstacle } from '../../canvas/labels/place-labels.ts';
+import type { Label, Obstacle } from '../../shared/labels/place-labels.ts';
 
 /**
  * In order of priority: the button that ends a partition, a partition side's title, the scheduler's verdict, the

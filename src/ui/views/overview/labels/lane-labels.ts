@@ -4,9 +4,9 @@
  * side of a partition. Each label lists its candidate `places`, best first.
  */
 import type { Box } from '../../../state/geometry.ts';
-import { lengthOf, type Measure, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { partitionSidesOf, restoreButtonCandidates, wallsOf } from '../../parts/columns/areas.ts';
 import { LINE_HEIGHT, SMALL_FONT_SIZE } from '../../parts/sizes.ts';
+import { lengthOf, type Measure, type Polyline, pointAlong } from '../../shared/geometry.ts';
 import { arcOf } from '../layout/arcs.ts';
 import { breakFraction, raftBandOf } from '../layout/groups.ts';
 import type { Layout } from '../layout/layout.ts';

@@ -4,11 +4,11 @@
  */
 
 import type { Box, Point } from '../../../state/geometry.ts';
-import type { Measure, Polyline } from '../../canvas/geometry.ts';
-import { centreOf } from '../../canvas/geometry.ts';
-import { clampedInto, type Label, placeLabels, shiftedCopies } from '../../canvas/labels/place-labels.ts';
-import type { Sprite } from '../../canvas/marks/sprite.ts';
 import { SMALL_FONT_SIZE } from '../../parts/sizes.ts';
+import type { Measure, Polyline } from '../../shared/geometry.ts';
+import { centreOf } from '../../shared/geometry.ts';
+import { clampedInto, type Label, placeLabels, shiftedCopies } from '../../shared/labels/place-labels.ts';
+import type { Sprite } from '../../shared/marks/sprite.ts';
 import type { StaticLabels } from './label.ts';
 import { boxesAlong } from './lane-labels.ts';
 

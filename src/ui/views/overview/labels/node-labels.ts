@@ -2,8 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import type { GoalFlag } from '../../../../course/goals/goal-flags.ts';
-import type { Measure } from '../../canvas/geometry.ts';
 import { SMALL_FONT_SIZE } from '../../parts/sizes.ts';
+import type { Measure } from '../../shared/geometry.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 import { gainTexts, type Rank } from '../model/ranking.ts';
 import type { LabelRequest, TextBox } from './label.ts';

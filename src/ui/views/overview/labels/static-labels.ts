@@ -1,12 +1,12 @@
 /** Places the Overview's static labels in one pass, clear of each other and of the node cards' contents. */
 import type { GoalFlag } from '../../../../course/goals/goal-flags.ts';
 import { type Box, overlaps } from '../../../state/geometry.ts';
-import { lengthOf, type Measure, pointAlong } from '../../canvas/geometry.ts';
-import { type Obstacle, placeLabels } from '../../canvas/labels/place-labels.ts';
 import { zoneFramesOf } from '../../parts/columns/areas.ts';
 import { swapIfSideways } from '../../parts/columns/frame.ts';
 import { SMALL_FONT_SIZE } from '../../parts/sizes.ts';
 import { portBox } from '../../parts/wiring/port-boxes.ts';
+import { lengthOf, type Measure, pointAlong } from '../../shared/geometry.ts';
+import { type Obstacle, placeLabels } from '../../shared/labels/place-labels.ts';
 import { arcOf } from '../layout/arcs.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 import { linksOf } from '../model/links.ts';

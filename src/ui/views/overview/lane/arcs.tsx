@@ -1,8 +1,8 @@
 /** Renders a band behind the managers, and an arc (a curve above the node cards) per Raft link or session. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { boxStyle, pathOf } from '../../canvas/geometry.ts';
 import { hintAttributes } from '../../parts/hint-attributes.ts';
+import { boxStyle, pathOf } from '../../shared/geometry.ts';
 import { arcOf } from '../layout/arcs.ts';
 import { raftBandOf } from '../layout/groups.ts';
 import type { Layout } from '../layout/layout.ts';

@@ -3,11 +3,11 @@
 import { t } from '@lingui/core/macro';
 import { Ban, Crown, X } from 'lucide-react';
 import type { JSX } from 'react';
-import { boxStyle } from '../../canvas/geometry.ts';
-import { useHueStyle } from '../../canvas/hue-style.ts';
-import { NodeSymbol } from '../../canvas/node-symbol.tsx';
 import { LabelledMark } from '../../parts/labelled-mark.tsx';
 import { Term } from '../../parts/term.tsx';
+import { boxStyle } from '../../shared/geometry.ts';
+import { useHueStyle } from '../../shared/hue-style.ts';
+import { NodeSymbol } from '../../shared/node-symbol.tsx';
 import type { PlacedLabel, StaticLabels } from '../labels/label.ts';
 import type { Layout } from '../layout/layout.ts';
 import { chosenNode } from '../model/links.ts';

@@ -3,8 +3,8 @@
  * between its nodes. The code works in upright diagram pixels, and swaps the axes at the end if sideways.
  */
 import type { Point } from '../../../state/geometry.ts';
-import type { Polyline } from '../../canvas/geometry.ts';
 import { swapIfSideways } from '../../parts/columns/frame.ts';
+import type { Polyline } from '../../shared/geometry.ts';
 import type { Card, Layout } from './layout.ts';
 
 const SEGMENTS = 12;

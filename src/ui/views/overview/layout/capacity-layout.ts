@@ -1,7 +1,7 @@
 /** Lays out a node's capacity bar, with one block per reservation. `x` and `w` are pixels along the bar. */
 import { t } from '@lingui/core/macro';
-import type { Measure } from '../../canvas/geometry.ts';
 import { SMALL_FONT_SIZE } from '../../parts/sizes.ts';
+import type { Measure } from '../../shared/geometry.ts';
 import type { Block, Capacity } from '../model/capacity.ts';
 
 export interface PlacedBlock extends Block {

@@ -3,12 +3,12 @@
  * volumes, secrets, cores, labels (`plate`) and the lines of optional overlays. Sizes are in pixels.
  */
 import { t } from '@lingui/core/macro';
-import { firstThatFits, type Ruler, rulerOf } from '../../canvas/fit-text.ts';
-import type { Measure } from '../../canvas/geometry.ts';
-import { TIME_PLACEHOLDER } from '../../canvas/node-line.ts';
-import { countdownWith, type StatusNote } from '../../canvas/node-status.ts';
 import { LINE_HEIGHT, SMALL_FONT_SIZE } from '../../parts/sizes.ts';
 import type { Detail } from '../../parts/tile.ts';
+import { firstThatFits, type Ruler, rulerOf } from '../../shared/fit-text.ts';
+import type { Measure } from '../../shared/geometry.ts';
+import { TIME_PLACEHOLDER } from '../../shared/node-line.ts';
+import { countdownWith, type StatusNote } from '../../shared/node-status.ts';
 import { certificateTexts, filesTexts, type HeldFiles, type HeldVolume, type Holdings } from '../model/holdings.ts';
 import type { NodeModel } from '../model/model.ts';
 import { type CapacityPlan, planCapacity } from './capacity-layout.ts';

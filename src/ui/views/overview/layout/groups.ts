@@ -1,9 +1,9 @@
 /** Computes the tinted band behind the managers' cards, and where a partition's wall cuts a line, in diagram pixels. */
 import type { Box } from '../../../state/geometry.ts';
-import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
-import { LOST_AT } from '../../canvas/marks/mark.ts';
 import { boundingBox, extendOverArcs, wallsOf } from '../../parts/columns/areas.ts';
 import { swapIfSideways } from '../../parts/columns/frame.ts';
+import { lengthOf, type Polyline, pointAlong } from '../../shared/geometry.ts';
+import { LOST_AT } from '../../shared/marks/mark.ts';
 import type { Layout } from './layout.ts';
 
 /** Returns the band's box, or null if none is drawn. Zones put workers between the managers, so they have no band. */

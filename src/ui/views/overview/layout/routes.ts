@@ -4,7 +4,6 @@
  */
 
 import type { RequestView } from '../../../../protocol/network-view.ts';
-import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
 import type { PlacedTile } from '../../parts/columns/tiles.ts';
 import type { Tile } from '../../parts/tile.ts';
 import {
@@ -16,6 +15,7 @@ import {
   portPoint,
   projectOnto,
 } from '../../parts/wiring/paths.ts';
+import { lengthOf, type Polyline } from '../../shared/geometry.ts';
 import type { Card, Layout } from './layout.ts';
 
 export interface RequestRoute {

@@ -4,9 +4,9 @@
  */
 
 import type { Box, ViewTransform } from '../../../state/geometry.ts';
-import type { Measure } from '../../canvas/geometry.ts';
 import { CARD_FORMS, LINE_HEIGHT, SMALL_FONT_SIZE, TILE_SIZES, type TileSize } from '../../parts/sizes.ts';
 import { lineTileWidth, squareWidth } from '../../parts/tile-face.ts';
+import type { Measure } from '../../shared/geometry.ts';
 import type { MapNode } from './map-model.ts';
 import { gridOf } from './node-positions.ts';
 import { cardBox, type Scene } from './scene.ts';

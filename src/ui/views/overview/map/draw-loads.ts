@@ -3,7 +3,7 @@
 import { LONG_QUEUE, type TaskLoad } from '../../../../protocol/task-load.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { loadOf, queueText } from '../../../state/task-loads.ts';
-import { busyColour } from '../../canvas/busy-bar.tsx';
+import { busyColour } from '../../shared/busy-bar.tsx';
 import { planCard, tileBox } from './card-plan.ts';
 import { drawBox, drawText, type PaintContext } from './paint-context.ts';
 import { cardBox, isInSight } from './scene.ts';

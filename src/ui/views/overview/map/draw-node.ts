@@ -1,9 +1,9 @@
 /** Paints a node's card and its tiles (tasks) on the map. It stays inside its box, so it can be repainted alone. */
 import type { Palette } from '../../../look/palette.ts';
-import { fitOrTruncate, rulerOf } from '../../canvas/fit-text.ts';
-import { conditionNote } from '../../canvas/node-condition.ts';
 import { roleOf } from '../../parts/role-badge.tsx';
 import { CARD_FORMS, LINE_HEIGHT, SMALL_FONT_SIZE } from '../../parts/sizes.ts';
+import { fitOrTruncate, rulerOf } from '../../shared/fit-text.ts';
+import { conditionNote } from '../../shared/node-condition.ts';
 import { type CardPlan, tileBox } from './card-plan.ts';
 import { drawTile, tileStyle } from './draw-tile.ts';
 import { drawIcon, type IconName } from './icons.tsx';

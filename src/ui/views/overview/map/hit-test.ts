@@ -3,7 +3,7 @@
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Box, Point, ViewTransform } from '../../../state/geometry.ts';
 import { nodeWithId, splitRef, taskWithId } from '../../../state/rows.ts';
-import { distanceTo } from '../../canvas/geometry.ts';
+import { distanceTo } from '../../shared/geometry.ts';
 import { planCard, tileBox } from './card-plan.ts';
 import { cardBox, type Scene } from './scene.ts';
 import type { MapTile } from './steady-tile.ts';

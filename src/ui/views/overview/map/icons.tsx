@@ -4,11 +4,11 @@ import type { JSX } from 'react';
 import type { ImageKind } from '../../../../images/kinds/image-kind.ts';
 import { cached } from '../../../../lib/cached.ts';
 import type { Box } from '../../../state/geometry.ts';
-import type { NodeCondition } from '../../canvas/node-condition.ts';
-import { CONDITION_ICONS } from '../../canvas/node-symbol.tsx';
-import type { TaskLook } from '../../canvas/task-condition.ts';
 import { ROLE_ICONS, type Role } from '../../parts/role-badge.tsx';
 import { KIND_ICONS, STATE_ICONS } from '../../parts/task-icon.tsx';
+import type { NodeCondition } from '../../shared/node-condition.ts';
+import { CONDITION_ICONS } from '../../shared/node-symbol.tsx';
+import type { TaskLook } from '../../shared/task-condition.ts';
 import type { PaintContext } from './paint-context.ts';
 
 export type IconName = `role ${Role}` | `node ${NodeCondition}` | `kind ${ImageKind}` | `state ${TaskLook}`;

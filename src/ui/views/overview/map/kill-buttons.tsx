@@ -11,7 +11,7 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { machineNamed, splitRef } from '../../../state/rows.ts';
 import { useTools } from '../../../state/tools.ts';
-import { NodePowerButton } from '../../canvas/controls/power-button.tsx';
+import { NodePowerButton } from '../../shared/controls/power-button.tsx';
 import { objectBoxOf } from './hit-test.ts';
 import { isInSight, type Scene } from './scene.ts';
 import { fullTile } from './steady-tile.ts';

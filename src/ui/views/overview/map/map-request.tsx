@@ -5,8 +5,8 @@ import type { Place } from '../../../../protocol/request-story.ts';
 import { useFollowed } from '../../../state/followed.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { useTools } from '../../../state/tools.ts';
-import { boxStyle } from '../../canvas/geometry.ts';
-import RequestLayer from '../../canvas/request/request-layer.tsx';
+import { boxStyle } from '../../shared/geometry.ts';
+import RequestLayer from '../../shared/request/request-layer.tsx';
 import { packetRestFraction, placeBox, stepLine } from './request-lines.ts';
 import type { Scene } from './scene.ts';
 

@@ -1,5 +1,5 @@
 /** Lists the map's nodes and tasks as shapes, for the transition between views and for the tools. */
-import type { ObjectShape } from '../../canvas/objects/view-shapes.ts';
+import type { ObjectShape } from '../../shared/objects/view-shapes.ts';
 import { planCard, tileBox } from './card-plan.ts';
 import { cardStyle } from './draw-node.ts';
 import { tileStyle } from './draw-tile.ts';

@@ -6,7 +6,7 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { unzoomedPoint } from '../../../state/element-scale.ts';
 import { overlaps, type Point } from '../../../state/geometry.ts';
 import { NO_ZOOM, useTools } from '../../../state/tools.ts';
-import { boxStyle } from '../../canvas/geometry.ts';
+import { boxStyle } from '../../shared/geometry.ts';
 import { cardStyle } from './draw-node.ts';
 import { onScreen, type Scene } from './scene.ts';
 

@@ -4,7 +4,7 @@
  * partitions and the map's size, never on tasks or failed nodes.
  */
 import type { Box } from '../../../state/geometry.ts';
-import type { Size } from '../../canvas/element-size.ts';
+import type { Size } from '../../shared/element-size.ts';
 
 /** The hosts of one side of a partition or of one zone, or those in none. */
 export interface Group {

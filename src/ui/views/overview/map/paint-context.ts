@@ -1,8 +1,8 @@
 /** The context of one paint of the map, and the primitives that draw boxes, lines and text in screen pixels. */
 import { fontUi, type Palette, type Theme } from '../../../look/palette.ts';
 import type { Box, Point, ViewTransform } from '../../../state/geometry.ts';
-import type { Polyline } from '../../canvas/geometry.ts';
 import { SMALL_FONT_SIZE } from '../../parts/sizes.ts';
+import type { Polyline } from '../../shared/geometry.ts';
 import type { Scene } from './scene.ts';
 
 export interface PaintContext {

@@ -3,8 +3,8 @@
  * Raft links, session lines and the node cards.
  */
 import { overlaps } from '../../../state/geometry.ts';
-import { lengthOf, pointAlong } from '../../canvas/geometry.ts';
-import { jagged } from '../../canvas/jagged.ts';
+import { lengthOf, pointAlong } from '../../shared/geometry.ts';
+import { jagged } from '../../shared/jagged.ts';
 import { planCard } from './card-plan.ts';
 import { drawNode } from './draw-node.ts';
 import type { NodeBox } from './node-positions.ts';

@@ -5,10 +5,10 @@
 
 import type { Party, Place, RequestStep } from '../../../../protocol/request-story.ts';
 import type { Box, Point, ViewTransform } from '../../../state/geometry.ts';
-import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
-import { boxAround, defaultRestShare } from '../../canvas/request/request-trail.ts';
 import type { TileSize } from '../../parts/sizes.ts';
 import { isTileAt } from '../../parts/tile.ts';
+import { lengthOf, type Polyline } from '../../shared/geometry.ts';
+import { boxAround, defaultRestShare } from '../../shared/request/request-trail.ts';
 import { planCard, tileBox } from './card-plan.ts';
 import { partitionBorders, sessionDrop } from './routes.ts';
 import { cardBox, onScreen, type Scene } from './scene.ts';

@@ -3,7 +3,7 @@
  * from each node's card to the horizontal session line that they all share.
  */
 import type { Point, ViewTransform } from '../../../state/geometry.ts';
-import type { Polyline } from '../../canvas/geometry.ts';
+import type { Polyline } from '../../shared/geometry.ts';
 import type { NodeBox, NodePositions } from './node-positions.ts';
 
 const ARC_SEGMENTS = 24;

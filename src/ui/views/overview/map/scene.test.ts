@@ -9,7 +9,7 @@ import {
   withNode,
 } from '../../../../testing/fixtures/ui/snapshots.ts';
 import { type Box, overlaps } from '../../../state/geometry.ts';
-import { pointAt } from '../../canvas/request/request-trail.ts';
+import { pointAt } from '../../shared/request/request-trail.ts';
 import { planCard, tileBox } from './card-plan.ts';
 import { objectAt, objectBoxOf } from './hit-test.ts';
 import { MapModelBuilder } from './map-model.ts';

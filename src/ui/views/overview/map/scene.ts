@@ -5,11 +5,11 @@
 
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { type Box, overlaps, type ViewTransform } from '../../../state/geometry.ts';
-import type { Size } from '../../canvas/element-size.ts';
-import type { Measure } from '../../canvas/geometry.ts';
-import { MAX_SIDES } from '../../canvas/tools/cuts.ts';
-import type { Zone } from '../../canvas/zones.ts';
 import { placeTray, type Tray } from '../../parts/columns/tray.ts';
+import type { Size } from '../../shared/element-size.ts';
+import type { Measure } from '../../shared/geometry.ts';
+import { MAX_SIDES } from '../../shared/tools/cuts.ts';
+import type { Zone } from '../../shared/zones.ts';
 import type { MapModel } from './map-model.ts';
 import { type Group, type NodePositions, positionNodes } from './node-positions.ts';
 

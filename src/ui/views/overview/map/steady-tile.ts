@@ -4,8 +4,8 @@
  */
 import { hostFacts } from '../../../../diagnosis/assessment/known.ts';
 import type { ContainerView, MachineView, ServiceView, TaskView } from '../../../../protocol/snapshot.ts';
-import { liveCondition } from '../../canvas/task-condition.ts';
 import { type Tile, taskTile } from '../../parts/tile.ts';
+import { liveCondition } from '../../shared/task-condition.ts';
 
 export type MapTile = Tile | SteadyTile;
 

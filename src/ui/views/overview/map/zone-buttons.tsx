@@ -3,8 +3,8 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useCanFault } from '../../../actions/quick-actions.ts';
 import { useTools } from '../../../state/tools.ts';
-import { PowerButton } from '../../canvas/controls/power-button.tsx';
-import { toggleZonePower } from '../../canvas/zones.ts';
+import { PowerButton } from '../../shared/controls/power-button.tsx';
+import { toggleZonePower } from '../../shared/zones.ts';
 import { type Scene, zoneFooterOf } from './scene.ts';
 
 export function ZoneButtons({ scene }: { scene: Scene }): JSX.Element[] {

@@ -7,13 +7,13 @@
 import { t } from '@lingui/core/macro';
 import { serviceIdentity } from '../../../look/identity.ts';
 import type { Theme } from '../../../look/palette.ts';
-import { lengthOf, type Measure, pointAlong, withArrowhead } from '../../canvas/geometry.ts';
-import { arrowAlong } from '../../canvas/marks/dot.ts';
-import { marksAt, nextChange } from '../../canvas/marks/mark.ts';
-import { type MessageMark, messageMarks } from '../../canvas/marks/message-marks.ts';
-import { isSessionMessage } from '../../canvas/marks/message-styles.ts';
-import { endingRequestMarks, type RequestMark, requestMarks } from '../../canvas/marks/request-marks.ts';
-import { type FrameInput, type MarkFrame, positionOnLine, type Sprite, type Trail } from '../../canvas/marks/sprite.ts';
+import { lengthOf, type Measure, pointAlong, withArrowhead } from '../../shared/geometry.ts';
+import { arrowAlong } from '../../shared/marks/dot.ts';
+import { marksAt, nextChange } from '../../shared/marks/mark.ts';
+import { type MessageMark, messageMarks } from '../../shared/marks/message-marks.ts';
+import { isSessionMessage } from '../../shared/marks/message-styles.ts';
+import { endingRequestMarks, type RequestMark, requestMarks } from '../../shared/marks/request-marks.ts';
+import { type FrameInput, type MarkFrame, positionOnLine, type Sprite, type Trail } from '../../shared/marks/sprite.ts';
 import type { StaticLabels } from '../labels/label.ts';
 import {
   type MovingLabel,

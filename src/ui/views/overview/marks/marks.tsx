@@ -2,8 +2,8 @@
 import { type JSX, type RefObject, useCallback, useRef } from 'react';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useGuide } from '../../../state/guide.ts';
-import { useMarkLayer } from '../../canvas/marks/mark-layer.ts';
-import type { FrameInput } from '../../canvas/marks/sprite.ts';
+import { useMarkLayer } from '../../shared/marks/mark-layer.ts';
+import type { FrameInput } from '../../shared/marks/sprite.ts';
 import { type MarkContext, markFrame } from './mark-frame.ts';
 
 interface Props extends Pick<MarkContext, 'layout' | 'labels' | 'measure' | 'hasSubject'> {

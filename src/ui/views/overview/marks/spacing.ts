@@ -1,7 +1,7 @@
 /** Keeps the dots (moving messages) and crosses (lost ones) in the Overview from piling up. */
 import type { Point } from '../../../state/geometry.ts';
-import { screenToVirtualTime } from '../../canvas/marks/mark.ts';
-import { type FrameInput, positionOnLine, type Sprite } from '../../canvas/marks/sprite.ts';
+import { screenToVirtualTime } from '../../shared/marks/mark.ts';
+import { type FrameInput, positionOnLine, type Sprite } from '../../shared/marks/sprite.ts';
 
 /** The least distance between the centres of two marks, and between those of two crosses. */
 const SPACING = { marks: 24, crosses: 48 } as const;

@@ -4,9 +4,9 @@ import type { MachineView, Snapshot, TaskView } from '../../../../protocol/snaps
 import { NO_SERVICE } from '../../../look/identity.ts';
 import { RESERVING_STATES, type Reservation, reservationsOf } from '../../../state/reservations.ts';
 import { nodeWithId, serviceWithId } from '../../../state/rows.ts';
-import { taskLabel } from '../../canvas/marks/message-styles.ts';
-import { type Meter, meterOf } from '../../canvas/node-status.ts';
-import { isUnplaceable, isWantedDown } from '../../canvas/task-states.ts';
+import { taskLabel } from '../../shared/marks/message-styles.ts';
+import { type Meter, meterOf } from '../../shared/node-status.ts';
+import { isUnplaceable, isWantedDown } from '../../shared/task-states.ts';
 
 export interface Block {
   task: string;

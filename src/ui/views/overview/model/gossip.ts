@@ -2,8 +2,8 @@
 import { plural, t } from '@lingui/core/macro';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { taskName, taskWithId } from '../../../state/rows.ts';
-import { gapsOf } from '../../canvas/backends/gossip-gap.ts';
 import type { Detail } from '../../parts/tile.ts';
+import { gapsOf } from '../../shared/backends/gossip-gap.ts';
 
 /** Compares the node's load balancers with the containers that exist. A node without any has nothing to say. */
 export function gossipDetails({ name: host, power }: MachineView, snapshot: Snapshot): Detail[] {

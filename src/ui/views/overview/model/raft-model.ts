@@ -7,7 +7,7 @@ import { isIntroduced } from '../../../../diagnosis/words/introduced-terms.ts';
 import { raftBlockOf } from '../../../../protocol/reachability.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { machineNamed } from '../../../state/rows.ts';
-import { isAlive } from '../../canvas/node-status.ts';
+import { isAlive } from '../../shared/node-status.ts';
 
 /** Two managers that exchange Raft messages, or would if they could. */
 export interface RaftLink {

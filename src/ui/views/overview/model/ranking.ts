@@ -12,11 +12,11 @@ import type { TraceEvent } from '../../../../protocol/events.ts';
 import { MAX_FAILURES } from '../../../../protocol/scheduler-limits.ts';
 import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { splitRef, taskWithId } from '../../../state/rows.ts';
-import { briefRejection } from '../../canvas/brief-rejection.ts';
-import { taskLabel } from '../../canvas/marks/message-styles.ts';
-import type { NodeCondition } from '../../canvas/node-condition.ts';
-import { hasEnded, isWantedDown } from '../../canvas/task-states.ts';
 import type { ServiceStyle } from '../../parts/tile.ts';
+import { briefRejection } from '../../shared/brief-rejection.ts';
+import { taskLabel } from '../../shared/marks/message-styles.ts';
+import type { NodeCondition } from '../../shared/node-condition.ts';
+import { hasEnded, isWantedDown } from '../../shared/task-states.ts';
 
 export interface Rank {
   verdict: 'chosen' | 'eligible' | 'rejected';

@@ -8,8 +8,8 @@ import { hostFacts } from '../../../../diagnosis/assessment/known.ts';
 import type { TraceEvent } from '../../../../protocol/events.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { machineNamed, nodeOfMachine } from '../../../state/rows.ts';
-import { missedHeartbeats } from '../../canvas/node-problems.ts';
-import { isAlive, type NodeStatus } from '../../canvas/node-status.ts';
+import { missedHeartbeats } from '../../shared/node-problems.ts';
+import { isAlive, type NodeStatus } from '../../shared/node-status.ts';
 
 export interface Session {
   /** `seeking`: the node has yet to register with a leader. */

@@ -4,8 +4,8 @@ import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { firstEventAt, nextEvent } from '../../../state/event-log.ts';
 import { serviceWithId } from '../../../state/rows.ts';
-import { taskLabel } from '../../canvas/marks/message-styles.ts';
-import { isWantedDown } from '../../canvas/task-states.ts';
+import { taskLabel } from '../../shared/marks/message-styles.ts';
+import { isWantedDown } from '../../shared/task-states.ts';
 
 export interface TaskProgress {
   task: string;

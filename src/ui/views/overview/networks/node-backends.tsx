@@ -8,10 +8,10 @@ import { Button } from '../../../components/button.tsx';
 import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { openDrawing } from '../../../state/drawings.ts';
-import { stripHeight } from '../../canvas/backends/strip-size.ts';
-import { type BalancerId, subjectOf } from '../../canvas/backends/subject.ts';
 import { addressText, BackendStrip } from '../../parts/backends/backend-strip.tsx';
 import { pointOnPortEdge, projectOnto } from '../../parts/wiring/paths.ts';
+import { stripHeight } from '../../shared/backends/strip-size.ts';
+import { type BalancerId, subjectOf } from '../../shared/backends/subject.ts';
 import type { Layout } from '../layout/layout.ts';
 import { closeList, useListPort } from './open-backends.ts';
 

@@ -13,9 +13,9 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { isDockRaised, useDock } from '../../../state/dock.ts';
 import { closeDrawing, openDrawing, useDrawings } from '../../../state/drawings.ts';
 import { useGuide } from '../../../state/guide.ts';
-import { balancedRequestsOf } from '../../canvas/backends/balanced-requests.ts';
-import { type BalancerId, findBalancer, subjectOf } from '../../canvas/backends/subject.ts';
 import { type PlacedPort, portOf } from '../../parts/wiring/port-boxes.ts';
+import { balancedRequestsOf } from '../../shared/backends/balanced-requests.ts';
+import { type BalancerId, findBalancer, subjectOf } from '../../shared/backends/subject.ts';
 import type { Card } from '../layout/layout.ts';
 
 /**

@@ -8,7 +8,7 @@ import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { type ClusterState, useCluster } from '../../../state/cluster-store.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { replicasMismatchText, serviceStatusIn } from '../../../state/service-status.ts';
-import { BeliefLabel } from '../../canvas/node-symbol.tsx';
+import { BeliefLabel } from '../../shared/node-symbol.tsx';
 
 export function BeliefTag(): JSX.Element | null {
   const [text, hint] = useCluster(useShallow(beliefOf));

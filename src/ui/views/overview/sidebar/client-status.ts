@@ -7,8 +7,8 @@ import type { LoadView } from '../../../../protocol/network-view.ts';
 import { LONG_WAIT, type RequestHistory } from '../../../../protocol/request-history.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { requestTotal } from '../../../state/request-count.ts';
-import type { Status } from '../../canvas/visitors/status-line.tsx';
-import { waitText } from '../../canvas/visitors/wait-text.ts';
+import type { Status } from '../../shared/visitors/status-line.tsx';
+import { waitText } from '../../shared/visitors/wait-text.ts';
 
 const SECOND: Micros = 1_000_000;
 /** "Now" reaches this far back. It is longer if the clients need longer to call each of their targets once. */

@@ -5,9 +5,9 @@ import type { JSX } from 'react';
 import { visitName } from '../../../../diagnosis/words/visits.ts';
 import type { VisitView } from '../../../../protocol/visitors.ts';
 import { Popover } from '../../../components/popover.tsx';
-import { AnswerView } from '../../canvas/visitors/answer-view.tsx';
-import { RemarkLines } from '../../canvas/visitors/remark-lines.tsx';
-import { useApplications } from '../../canvas/visitors/use-visitors.ts';
+import { AnswerView } from '../../shared/visitors/answer-view.tsx';
+import { RemarkLines } from '../../shared/visitors/remark-lines.tsx';
+import { useApplications } from '../../shared/visitors/use-visitors.ts';
 import { RequestCounters } from './request-counters.tsx';
 import { WaitCurve } from './wait-curve.tsx';
 

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { CommandsView, DeployedFile } from '../../../../protocol/command-report.ts';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
-import { withoutStack } from '../../canvas/short-names.ts';
+import { withoutStack } from '../../shared/short-names.ts';
 
 export interface FileEntry {
   name: string;

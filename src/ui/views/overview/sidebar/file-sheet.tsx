@@ -21,7 +21,7 @@ export function FileSheet(): JSX.Element {
       className="grid gap-2 rounded-tr-[20px] border border-node-edge bg-raise p-2 text-small wrap-anywhere"
     >
       <p>
-        <b className="flex items-center gap-1 text-lens">
+        <b className="flex items-center gap-1 text-prominent">
           <FileText aria-hidden="true" size={18} className="flex-none" />
           {names.join(', ')}
         </b>

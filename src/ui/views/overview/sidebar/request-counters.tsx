@@ -6,7 +6,7 @@ import { LONG_QUEUE } from '../../../../protocol/task-load.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useRequestCount, useStepCount } from '../../../state/request-count.ts';
 import { totalOf } from '../../../state/task-loads.ts';
-import { useClientTimeout } from '../../canvas/controls/client-controls.tsx';
+import { useClientTimeout } from '../../shared/controls/client-controls.tsx';
 
 /**
  * Renders a line such as "120 OK, 3 failed so far". The last words wrap out of sight if they do not fit. With `isBrief`

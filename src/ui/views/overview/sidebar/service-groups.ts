@@ -1,7 +1,7 @@
 /** Groups the services by stack, and keeps their order of creation, so that a new one comes last in its group. */
 import { t } from '@lingui/core/macro';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
-import { withoutStack } from '../../canvas/short-names.ts';
+import { withoutStack } from '../../shared/short-names.ts';
 
 export interface ServiceGroup {
   key: string;

@@ -1,8 +1,8 @@
 /** Renders the sidebar's list of services, grouped by stack. */
 import type { JSX } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
-import { useFailingServices } from '../../canvas/failing-services.ts';
-import { ScrollCue } from '../../canvas/scroll-cue.tsx';
+import { useFailingServices } from '../../shared/failing-services.ts';
+import { ScrollCue } from '../../shared/scroll-cue.tsx';
 import { groupServices } from './service-groups.ts';
 import { ServiceRow } from './service-row.tsx';
 import type { RowDetails } from './sidebar-plan.ts';

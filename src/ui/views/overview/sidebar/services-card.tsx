@@ -14,7 +14,7 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
 import { useFilter, useFiltered } from '../../../state/filter.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
-import { FilterControl } from '../../canvas/controls/filter-control.tsx';
+import { FilterControl } from '../../shared/controls/filter-control.tsx';
 import { BeliefTag } from './belief-tag.tsx';
 import { ServiceList } from './service-list.tsx';
 import { FEW_SERVICES, type RowDetails } from './sidebar-plan.ts';

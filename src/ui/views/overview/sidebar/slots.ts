@@ -4,8 +4,8 @@ import { countsOf } from '../../../../diagnosis/assessment/assess.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { nodeWithId } from '../../../state/rows.ts';
 import { serviceStatusIn } from '../../../state/service-status.ts';
-import { taskCondition } from '../../canvas/task-condition.ts';
-import { isUnplaceable, isWantedDown } from '../../canvas/task-states.ts';
+import { taskCondition } from '../../shared/task-condition.ts';
+import { isUnplaceable, isWantedDown } from '../../shared/task-states.ts';
 
 /**
  * Best first. During an update a slot has two tasks, and shows the better. All but the last two are a task's look. A

@@ -5,8 +5,8 @@ import type { JSX } from 'react';
 import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { openDrawing } from '../../../state/drawings.ts';
-import { balancedRequestsOf } from '../../canvas/backends/balanced-requests.ts';
-import { subjectOf } from '../../canvas/backends/subject.ts';
+import { balancedRequestsOf } from '../../shared/backends/balanced-requests.ts';
+import { subjectOf } from '../../shared/backends/subject.ts';
 
 export function VipMenu(): JSX.Element | null {
   const hasVips = useCluster(({ snapshot }) => snapshot?.network && snapshot.services.some(({ networks }) => networks));

@@ -3,11 +3,11 @@ import { plural, t } from '@lingui/core/macro';
 import { Hourglass, Minus, Plus, X } from 'lucide-react';
 import type { JSX, PropsWithChildren } from 'react';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { type Backend, isListed } from '../../canvas/backends/backends.ts';
-import type { BalancedRequest } from '../../canvas/backends/balanced-requests.ts';
-import { useServiceHue } from '../../canvas/backends/service-hue.ts';
-import type { TaskLook } from '../../canvas/task-condition.ts';
-import { useShortNames } from '../../canvas/task-names.ts';
+import { type Backend, isListed } from '../../shared/backends/backends.ts';
+import type { BalancedRequest } from '../../shared/backends/balanced-requests.ts';
+import { useServiceHue } from '../../shared/backends/service-hue.ts';
+import type { TaskLook } from '../../shared/task-condition.ts';
+import { useShortNames } from '../../shared/task-names.ts';
 import { useTaskStyle } from '../task-style.ts';
 import './backends.css';
 

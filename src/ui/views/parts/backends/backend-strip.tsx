@@ -8,12 +8,12 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useThrottled } from '../../../state/hooks.ts';
 import { serviceWithId } from '../../../state/rows.ts';
-import { type Backend, backendsOf, balancerOf, isListed } from '../../canvas/backends/backends.ts';
-import { isNarrowStrip, stripHeight } from '../../canvas/backends/strip-size.ts';
-import type { BalancerId } from '../../canvas/backends/subject.ts';
-import { useElementSize } from '../../canvas/element-size.ts';
-import { fitOrTruncate } from '../../canvas/fit-text.ts';
-import { useShortNames } from '../../canvas/task-names.ts';
+import { type Backend, backendsOf, balancerOf, isListed } from '../../shared/backends/backends.ts';
+import { isNarrowStrip, stripHeight } from '../../shared/backends/strip-size.ts';
+import type { BalancerId } from '../../shared/backends/subject.ts';
+import { useElementSize } from '../../shared/element-size.ts';
+import { fitOrTruncate } from '../../shared/fit-text.ts';
+import { useShortNames } from '../../shared/task-names.ts';
 import { BackendList, requestBadgesWidth, rowsThatFit } from './backend-list.tsx';
 
 const REFRESH_MS = 150;

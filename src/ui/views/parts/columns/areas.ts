@@ -4,9 +4,9 @@
  */
 import { t } from '@lingui/core/macro';
 import { type Box, overlaps } from '../../../state/geometry.ts';
-import type { Measure, Polyline } from '../../canvas/geometry.ts';
-import { shiftedCopies } from '../../canvas/labels/place-labels.ts';
-import type { Zone } from '../../canvas/zones.ts';
+import type { Measure, Polyline } from '../../shared/geometry.ts';
+import { shiftedCopies } from '../../shared/labels/place-labels.ts';
+import type { Zone } from '../../shared/zones.ts';
 import { MIN_TARGET_SIZE, SMALL_FONT_SIZE } from '../sizes.ts';
 import { type ColumnFrame, EXTRA_HEIGHT, swapIfSideways } from './frame.ts';
 import type { ColumnNode, ColumnPlan } from './plan.ts';

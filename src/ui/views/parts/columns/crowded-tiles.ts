@@ -4,8 +4,8 @@
  */
 import { plural, t } from '@lingui/core/macro';
 import type { Box } from '../../../state/geometry.ts';
-import { firstThatFits, rulerOf } from '../../canvas/fit-text.ts';
-import type { Measure } from '../../canvas/geometry.ts';
+import { firstThatFits, rulerOf } from '../../shared/fit-text.ts';
+import type { Measure } from '../../shared/geometry.ts';
 import { MIN_TARGET_SIZE, SMALL_FONT_SIZE, TILE_SIZES } from '../sizes.ts';
 import type { Tile } from '../tile.ts';
 import { lineTileWidth, squareFace, squareWidth, type TileFace, tagWidth, tileFace } from '../tile-face.ts';

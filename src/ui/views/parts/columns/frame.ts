@@ -9,8 +9,8 @@
 import { t } from '@lingui/core/macro';
 import type { Drawing } from '../../../../course/format/page-parts.ts';
 import type { Box, Point } from '../../../state/geometry.ts';
-import { fitOrTruncate, type Ruler, rulerOf } from '../../canvas/fit-text.ts';
-import type { Measure, Polyline } from '../../canvas/geometry.ts';
+import { fitOrTruncate, type Ruler, rulerOf } from '../../shared/fit-text.ts';
+import type { Measure, Polyline } from '../../shared/geometry.ts';
 import { CARD_FORMS, type CardForm, LINE_HEIGHT, MIN_TARGET_SIZE, SMALL_FONT_SIZE } from '../sizes.ts';
 import { type ColumnPlan, MAX_COLUMN_NODES } from './plan.ts';
 

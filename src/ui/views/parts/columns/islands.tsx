@@ -3,9 +3,9 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useLayoutEffect } from 'react';
 import { Button } from '../../../components/button.tsx';
 import type { Box } from '../../../state/geometry.ts';
-import { boxStyle, pathOf } from '../../canvas/geometry.ts';
-import { jagged } from '../../canvas/jagged.ts';
-import { restoreLinks, setDrawsPartition } from '../../canvas/tools/cut-strip.tsx';
+import { boxStyle, pathOf } from '../../shared/geometry.ts';
+import { jagged } from '../../shared/jagged.ts';
+import { restoreLinks, setDrawsPartition } from '../../shared/tools/cut-strip.tsx';
 import { type ColumnLayout, partitionSidesOf, wallsOf } from './areas.ts';
 
 interface Props {

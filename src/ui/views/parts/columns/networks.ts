@@ -1,6 +1,6 @@
 /** Lists the overlay networks that a cluster diagram draws, with the ingress network last. */
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { shortNames } from '../../canvas/short-names.ts';
+import { shortNames } from '../../shared/short-names.ts';
 
 export interface NetworkModel {
   id: string;

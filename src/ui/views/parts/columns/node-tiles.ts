@@ -8,8 +8,8 @@ import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../..
 import { hasSlot } from '../../../../protocol/task-slot.ts';
 import { machineNamed, nodeWithId, serviceWithId, taskWithId } from '../../../state/rows.ts';
 import { loadOf } from '../../../state/task-loads.ts';
-import { taskCondition } from '../../canvas/task-condition.ts';
-import { ENDED_TASK_SHOWN_FOR, hasEnded, isVisible, isWantedDown } from '../../canvas/task-states.ts';
+import { taskCondition } from '../../shared/task-condition.ts';
+import { ENDED_TASK_SHOWN_FOR, hasEnded, isVisible, isWantedDown } from '../../shared/task-states.ts';
 import { containerTile, type Detail, type ServiceStyle, type Tile, taskTile } from '../tile.ts';
 
 /** A replacement task is labelled "new" for this long. */

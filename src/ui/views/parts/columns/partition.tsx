@@ -4,8 +4,8 @@
  */
 import type { JSX } from 'react';
 import type { Box } from '../../../state/geometry.ts';
-import type { Measure } from '../../canvas/geometry.ts';
-import { placeLabels } from '../../canvas/labels/place-labels.ts';
+import type { Measure } from '../../shared/geometry.ts';
+import { placeLabels } from '../../shared/labels/place-labels.ts';
 import { LINE_HEIGHT, SMALL_FONT_SIZE } from '../sizes.ts';
 import { type ColumnLayout, partitionSidesOf, restoreButtonCandidates, zoneFramesOf } from './areas.ts';
 import { Islands } from './islands.tsx';

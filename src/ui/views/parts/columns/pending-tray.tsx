@@ -2,7 +2,7 @@
 import { plural } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
-import { boxStyle } from '../../canvas/geometry.ts';
+import { boxStyle } from '../../shared/geometry.ts';
 import { CardTile } from './card-tile.tsx';
 import type { Tray } from './tray.ts';
 

@@ -2,13 +2,13 @@
 import { DRAWINGS, type Drawing, type RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { nodeOfMachine } from '../../../state/rows.ts';
-import { linkNotes } from '../../canvas/link-notes.ts';
-import { type LeaderBelief, leaderBeliefOf, statusLine } from '../../canvas/node-line.ts';
-import { nodeStatus } from '../../canvas/node-status.ts';
-import { type PartitionSide, partitionSidesOf } from '../../canvas/partition-sides.ts';
-import { withoutSharedPrefix } from '../../canvas/short-names.ts';
-import { cutsOf } from '../../canvas/tools/cuts.ts';
-import { type Zone, zonesOf } from '../../canvas/zones.ts';
+import { linkNotes } from '../../shared/link-notes.ts';
+import { type LeaderBelief, leaderBeliefOf, statusLine } from '../../shared/node-line.ts';
+import { nodeStatus } from '../../shared/node-status.ts';
+import { type PartitionSide, partitionSidesOf } from '../../shared/partition-sides.ts';
+import { withoutSharedPrefix } from '../../shared/short-names.ts';
+import { cutsOf } from '../../shared/tools/cuts.ts';
+import { type Zone, zonesOf } from '../../shared/zones.ts';
 import type { CardNode } from '../card-head.ts';
 import { type NetworkModel, networksOf } from './networks.ts';
 

@@ -5,7 +5,7 @@ import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { showTerminal } from '../../../state/dock.ts';
 import { splitRef } from '../../../state/rows.ts';
-import { objectUnder } from '../../canvas/objects/object-at.ts';
+import { objectUnder } from '../../shared/objects/object-at.ts';
 
 /** Returns the event's target, or null in a portal such as a tooltip, whose events also bubble through React. */
 function targetOf({ target, currentTarget }: MouseEvent): Element | null {

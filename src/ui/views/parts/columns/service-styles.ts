@@ -2,7 +2,7 @@
 
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { shortNames } from '../../canvas/short-names.ts';
+import { shortNames } from '../../shared/short-names.ts';
 import type { ServiceStyle } from '../tile.ts';
 
 /** Returns the colour and short name of each service, by its name. */

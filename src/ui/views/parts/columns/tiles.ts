@@ -4,7 +4,7 @@
  * Boxes are in diagram pixels.
  */
 import type { Box } from '../../../state/geometry.ts';
-import type { Measure } from '../../canvas/geometry.ts';
+import type { Measure } from '../../shared/geometry.ts';
 import { LINE_HEIGHT, QUEUE, TILE_SIZES } from '../sizes.ts';
 import type { Tile } from '../tile.ts';
 import { lineTileWidth, type TileFace, tileFace, withoutIcon } from '../tile-face.ts';

@@ -1,7 +1,7 @@
 /** Lays out the tray: the row of tiles for tasks without a node, at the right end of the diagram's first line. */
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../../state/geometry.ts';
-import type { Measure } from '../../canvas/geometry.ts';
+import type { Measure } from '../../shared/geometry.ts';
 import { SMALL_FONT_SIZE, TILE_SIZES } from '../sizes.ts';
 import type { Tile } from '../tile.ts';
 import { lineTileWidth } from '../tile-face.ts';

@@ -9,7 +9,7 @@ import { useIsPhone } from '../../../state/breakpoints.ts';
 import { useDrawings } from '../../../state/drawings.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { useIsProjected } from '../../../state/layers.ts';
-import { type Size, useElementSize } from '../../canvas/element-size.ts';
+import { type Size, useElementSize } from '../../shared/element-size.ts';
 import { CLIENTS_HEIGHT } from '../sizes.ts';
 import { sidebarWidth } from './sidebar-width.ts';
 

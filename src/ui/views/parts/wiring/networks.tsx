@@ -9,7 +9,7 @@ import type { JSX } from 'react';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import { networkColour } from '../../../look/network-colour.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { type Polyline, pathOf } from '../../canvas/geometry.ts';
+import { type Polyline, pathOf } from '../../shared/geometry.ts';
 import { swapIfSideways } from '../columns/frame.ts';
 import type { NetworkModel } from '../columns/networks.ts';
 import { useFollowedNetworks, useHighlight } from '../highlight.ts';

@@ -8,7 +8,7 @@ import type { Party, Place, RequestStep } from '../../../../protocol/request-sto
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../look/identity.ts';
 import { machineNamed, serviceWithId } from '../../../state/rows.ts';
-import { shortener } from '../../canvas/task-names.ts';
+import { shortener } from '../../shared/task-names.ts';
 import type { NetworkModel } from '../columns/networks.ts';
 import { containerTile, isTileAt, type ServiceStyle, type Tile } from '../tile.ts';
 import type { WiredNode } from './wired-node.ts';

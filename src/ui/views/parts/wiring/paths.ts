@@ -3,7 +3,7 @@
  * links a card's tiles (tasks) to a lane. `across` is a y coordinate, or x in a sideways diagram.
  */
 import type { Point } from '../../../state/geometry.ts';
-import type { Polyline } from '../../canvas/geometry.ts';
+import type { Polyline } from '../../shared/geometry.ts';
 import { swapIfSideways } from '../columns/frame.ts';
 import type { PlacedTile } from '../columns/tiles.ts';
 import { TILE_SIZES } from '../sizes.ts';

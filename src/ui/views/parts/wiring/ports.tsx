@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { ComponentProps, JSX } from 'react';
 import { Tooltip } from '../../../components/tooltip.tsx';
-import { boxStyle, pathOf, roundedPathOf } from '../../canvas/geometry.ts';
+import { boxStyle, pathOf, roundedPathOf } from '../../shared/geometry.ts';
 import { useIsPortInStep } from '../highlight.ts';
 import { hintAttributes } from '../hint-attributes.ts';
 import { clientRoute } from './paths.ts';

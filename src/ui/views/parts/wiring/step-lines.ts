@@ -5,9 +5,9 @@
  */
 import type { Place, RequestStep, RequestStory } from '../../../../protocol/request-story.ts';
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
-import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
-import { LOST_AT } from '../../canvas/marks/mark.ts';
-import { boxAround, defaultRestShare } from '../../canvas/request/request-trail.ts';
+import { lengthOf, type Polyline, pointAlong } from '../../shared/geometry.ts';
+import { LOST_AT } from '../../shared/marks/mark.ts';
+import { boxAround, defaultRestShare } from '../../shared/request/request-trail.ts';
 import { partitionSidesOf } from '../columns/areas.ts';
 import { swapIfSideways } from '../columns/frame.ts';
 import type { PlacedTile } from '../columns/tiles.ts';

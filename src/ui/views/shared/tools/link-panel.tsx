@@ -63,7 +63,7 @@ export default function LinkPanel({ link: { from, to } }: { link: LinkChoice }):
       className={`${floatingPanel} top-2 right-2 grid max-h-[calc(100%-16px)] w-[300px] gap-1 overflow-y-auto px-3 pt-1 pb-3`}
     >
       <div className="flex items-center justify-between gap-2">
-        <h2 className="text-lens font-bold">{t`Link quality`}</h2>
+        <h2 className="text-prominent font-bold">{t`Link quality`}</h2>
         <CloseButton aria-label={t`Close`} onClick={() => chooseLink(null)} className="-mr-2" />
       </div>
       <div className="flex items-center gap-2">
