@@ -5,25 +5,27 @@ export const BUILT_IN_PASSWORDS: readonly string[] = ["abc123","cedar19","exampl
 
 export const BUILT_IN_WORDS: string = `
 1.26-alpine 100M 100MB 100ms 10G 10ms 10s 12s 200ms 22-alpine 500G 512M 60s 62ms 64M ADDRESS ALL ALLOW_EMPTY_PASSWORD
-ALLOW_EMPTY_ROOT_PASSWORD ALTER API ARG Accept-Ranges Access Added Any Authorization BEGIN Blank Blog Browser
-CERTIFICATE CMD CMD-SHELL COMMAND CONSUL_DATA_DIR CONTAINER COPY COUNT CREATE CURRENT CUSTOMERS_API Cache-Control
-CapAdd Client Clients Closed Connection Content-Length Content-Type CurrentState DB_HOST DB_NAME DB_PASSWORD DB_USER
-DESIRED DROP Diary Did Digest Docker Docker-Distribution-Api-Version Dockerfile Done Drupal ECONNREFUSED EHOSTUNREACH
-ENTRYPOINT ENV ETCD_DATA_DIR EXISTS EXPOSE Each Enter Error Every Expiry FLASK_APP FLASK_DEBUG FLASK_RUN_HOST
-FLASK_RUN_PORT FROM Failed Five Follow For GRANT GUNICORN_CMD_ARGS Garden GroupAdd HOST Hello Host Hostname IDENTIFIED
-INFLUXDB_DATA_DIR INFLUXD_ENGINE_PATH INPUT INSERT INTO Image JENKINS_HOME JavaScript KAFKA_CFG_LOG_DIRS
-KAFKA_LOG_DIRS KEY Keep-Alive LABEL LEVEL LIMIT LIVE MANAGER MARIADB_DATA_DIR METH_GET MINIO_DATA_DIR MINIO_VOLUMES
-MONGODB_REPLICA_SET_NAME MSSQL_DATA_DIR MYSQL_DATABASE MYSQL_DATA_DIR MYSQL_PASSWORD_FILE MYSQL_PWD
-MYSQL_ROOT_PASSWORD MYSQL_ROOT_PASSWORD_FILE MYSQL_TCP_PORT MYSQL_USER ManagerStatus.Addr Math.max Microservices MySQL
-NAME NAME_UNKNOWN NETWORK NODE NOT Name Needs NetworkSettings.Networks.safe Node Node.Hostname Node.js OFFSET OPTION_A
-OPTION_B Only Open Options PATH PATRONI_POSTGRESQL_DATA_DIR PATRONI_SCOPE PHP_EOL PORT POST POSTGRESQL_DATA_DIR
-POSTGRES_DB POSTGRES_HOST_AUTH_METHOD POSTGRES_INITDB_WALDIR POSTGRES_PASSWORD POSTGRES_PASSWORD_FILE POSTGRES_USER
-PRODUCTS_API PUBLISHED PathPrefix PostgreSQL Processing Publish RABBITMQ_MNESIA_BASE RABBITMQ_MNESIA_DIR
-RABBITMQ_NODENAME RABBITMQ_NODE_NAME RABBITMQ_USE_LONGNAME RANDOM_ROOT_PASSWORD REDIS_DATA_DIR REDIS_HOST
-REGISTRY_AUTH_HTPASSWD_REALM REGISTRY_HTTP_ADDR REPLICAS ROOT_PASSWORD RUN Recv-Q Reload RemoteAddr
+ALLOW_EMPTY_ROOT_PASSWORD ALTER API ARG Accept-Ranges Access Added AndOr AnsiCQuoted Any ArithmeticCommand
+ArithmeticExpansion ArithmeticFor Authorization BEGIN Blank Blog BraceExpansion BraceGroup Browser CERTIFICATE CMD
+CMD-SHELL COMMAND CONSUL_DATA_DIR CONTAINER COPY COUNT CREATE CURRENT CUSTOMERS_API Cache-Control CapAdd Client
+Clients Closed CommandExpansion CompoundList Connection Content-Length Content-Type CurrentState DB_HOST DB_NAME
+DB_PASSWORD DB_USER DESIRED DROP Diary Did Digest Docker Docker-Distribution-Api-Version Dockerfile Done DoubleQuoted
+Drupal ECONNREFUSED EHOSTUNREACH ENTRYPOINT ENV ETCD_DATA_DIR EXISTS EXPOSE Each Enter Error Every Expiry ExtendedGlob
+FLASK_APP FLASK_DEBUG FLASK_RUN_HOST FLASK_RUN_PORT FROM Failed FileDescriptor Five Follow For GRANT GUNICORN_CMD_ARGS
+Garden GroupAdd HOST Hello HereDoc Host Hostname IDENTIFIED INFLUXDB_DATA_DIR INFLUXD_ENGINE_PATH INPUT INSERT INTO
+Image JENKINS_HOME JavaScript KAFKA_CFG_LOG_DIRS KAFKA_LOG_DIRS KEY Keep-Alive LABEL LEVEL LIMIT LIVE LocaleString
+MANAGER MARIADB_DATA_DIR METH_GET MINIO_DATA_DIR MINIO_VOLUMES MONGODB_REPLICA_SET_NAME MSSQL_DATA_DIR MYSQL_DATABASE
+MYSQL_DATA_DIR MYSQL_PASSWORD_FILE MYSQL_PWD MYSQL_ROOT_PASSWORD MYSQL_ROOT_PASSWORD_FILE MYSQL_TCP_PORT MYSQL_USER
+ManagerStatus.Addr Math.max Microservices MySQL NAME NAME_UNKNOWN NETWORK NODE NOT Name Needs
+NetworkSettings.Networks.safe Node Node.Hostname Node.js OFFSET OPTION_A OPTION_B Only Open Options PATH
+PATRONI_POSTGRESQL_DATA_DIR PATRONI_SCOPE PHP_EOL PORT POST POSTGRESQL_DATA_DIR POSTGRES_DB POSTGRES_HOST_AUTH_METHOD
+POSTGRES_INITDB_WALDIR POSTGRES_PASSWORD POSTGRES_PASSWORD_FILE POSTGRES_USER PRODUCTS_API PUBLISHED
+ParameterExpansion PathPrefix PostgreSQL ProcessSubstitution Processing Publish RABBITMQ_MNESIA_BASE
+RABBITMQ_MNESIA_DIR RABBITMQ_NODENAME RABBITMQ_NODE_NAME RABBITMQ_USE_LONGNAME RANDOM_ROOT_PASSWORD REDIS_DATA_DIR
+REDIS_HOST REGISTRY_AUTH_HTPASSWD_REALM REGISTRY_HTTP_ADDR REPLICAS ROOT_PASSWORD RUN Recv-Q Reload RemoteAddr
 RootRotationInProgress Rotation Runs SECONDS SELECT SIGTERM STATE STATUS SWMKEY-1 SWMKEY-1-typo Scale Send-Q
-Service.Name Set-Cookie Shop Spec Spec.EncryptionConfig.AutoLockManagers Spec.EndpointSpec.Mode
-Spec.EndpointSpec.Ports.PublishMode Spec.EndpointSpec.Ports.TargetPort Spec.Labels
+Service.Name Set-Cookie Shop SimpleExpansion SingleQuoted Spec Spec.EncryptionConfig.AutoLockManagers
+Spec.EndpointSpec.Mode Spec.EndpointSpec.Ports.PublishMode Spec.EndpointSpec.Ports.TargetPort Spec.Labels
 Spec.Mode.ReplicatedJob.MaxConcurrent Spec.Raft.SnapshotInterval Spec.TaskTemplate.ContainerSpec.Configs.ConfigName
 Spec.TaskTemplate.ContainerSpec.Configs.File.Name Spec.TaskTemplate.ContainerSpec.Env
 Spec.TaskTemplate.ContainerSpec.Healthcheck.Test Spec.TaskTemplate.ContainerSpec.Mounts.Source
@@ -33,70 +35,71 @@ Spec.TaskTemplate.Placement.Constraints Spec.TaskTemplate.Placement.MaxReplicas
 Spec.TaskTemplate.Placement.Preferences Spec.TaskTemplate.Placement.Preferences.Spread.SpreadDescriptor
 Spec.TaskTemplate.Resources.Limits.MemoryBytes Spec.TaskTemplate.Resources.Reservations.MemoryBytes
 Spec.UpdateConfig.Order Starting Successfully Swarm Swarmscope-Route TABLE TAG TARGET TEXT TITLE TLSStatus Task.ID
-Task.Name Task.Slot Tasks Text The Then Title Two UNAUTHORIZED USER USR1 USR2 Unauthorized Updating Uptime Usage Use
-User-Agent VALKEY_DATA_DIR VALUES VERSION Variable_name Version Voting WHOAMI_NAME WHOAMI_PORT_NUMBER
-WORDPRESS_DB_HOST WORDPRESS_DB_PASSWORD WORDPRESS_DB_PASSWORD_FILE WORDPRESS_DB_USER WORKDIR WWW-Authenticate Welcome
-WorkingDir Www-Authenticate X-Content-Type-Options X-Forwarded-For X-Forwarded-Host X-Forwarded-Port
-X-Forwarded-Prefix X-Forwarded-Proto X-Forwarded-Server X-Real-Ip ZOOKEEPER_DATA_DIR ZOOKEEPER_DATA_LOG_DIR
-ZOO_DATA_DIR ZOO_DATA_LOG_DIR a-z a-z0-9 abc123 access_log acknowledged acme action active add add-header add_header
-addr adds advertise-addr affinity after after-response alive all allkeys-lfu allkeys-lru allocated alpine
-alpine-release already already-voted alternative although always amd64 and anna answerers answers any aof_enabled api
-api-gateway api_key app app.get app.listen app.post app.yml app_db app_web appendonly application apr_pollset_poll
-apr_sockaddr_info_get apr_socket_connect apr_socket_recv apt-cache apt-get apt-mark aqf args aria-pressed arithmetic
-arrow ask asked asks aspen58 assignments async atLeast attachable auth_basic auth_basic_user_file auth_request_set
-authorization auto_increment autolock availability available avg_ttl await await_startup azure-sql-edge back backend
-backends background bank_token base64 before behind belongs ben big billing bin binary_remote_addr bind bind-tools
-bind-utils bind9-dnsutils bind9-host birch31 blank blog blog-app blog.test blogstack blogstack_app blogstack_db
-blogstack_db-data blue body body_bytes_sent books bootstrap-server both box break bretfisher bridge bridge-utils
-briefConnections broken browser build build-arg build_hash build_snapshot build_timestamp busybox-httpd button bytes
-ca-certificate ca-certificates ca.rotation.completed ca.rotation.started cable cable-cut cable-mend cache cache.1
-call_every called calls can candidate cannot caption cards cat cedar19 certificate cgi-bin challenge change chat check
-checks chmod chooses clickhouse clickhouse-server client client-fin client_body clients close closed.html cluster
-cluster-enabled cluster-id cluster_address cluster_enabled cluster_formation cluster_name cluster_uuid cockroach-data
-cockroachdb colour command committed complete completed compose compose-file compose.yaml condition config config-add
-config-rm config.delivered config.removed config_file configs conflicting connect connect-timeout connected_slaves
-connection connects console.log const constraint constraint-add constraint-rm constraints consul container
-container-crash container-label container-label-add container.exited container.health container.started container_name
-containers contains content-length content-type content_type continue controllers cookie cookie-jar copies core cores
-count counts cp-server cp-zookeeper cpu crash_after create created crown crt-base crt-list crt-store curl customer
-customers customers-v2 customers_db cypher-shell czf da-f daemon daemon-pause daemon-restart daemon-resume
-daemon-start daemon-stop daemon.paused daemon.started daemon.stopped data data-ascii data-binary data-field data-live
-data-raw data-swarm data-urlencode data-width data_dir data_directory data_file_directories database database_dir
-datalogdir day db-data db_pass db_pass2 dbfilename dead debian_version debug decided decisions
-default-authentication-plugin default-character-set default-crt default-mysql-client default-path default-server
-default.conf.template default_backend default_type defaultdatadir defaults_file defined-application defined-failures
-del-header delay demo demo-customers demo-gateway demo-invoices demo-products demo-webapp demo_api-gateway
-demo_customers demo_customers_db demo_default demo_invoices demo_invoices_db demo_products demo_products_db demo_viz
-demo_webapp demote denied deny_status dependencies depends_on deploy deploy.placement desired desired-state dev
-development device dig digest disk disk-lost disk.swarm-restored dns dnsrr docker docker-compose.yml docker-entrypoint
-docker-entrypoint-initdb docker-machine docker-php-entrypoint docker-socket-proxy docker.sock docker_gwbridge
-docker_process_sql dockerfile dockersamples document_uri does done down dpkg-query dport drain draw driver driver_opts
-drupal drupal_config dry-run dst dst_port dumb-init dump-header dynamic-cookie-key each early_hints east echo echo-all
-eclipse-mosquitto edge edit elasticsearch election election-spread else email-alert embair empties enable_feature
-encrypted endpoint-mode engine_path entry entrypoint entrypoints entrypoints.web.address env env-add env-rm
-environment err error_page escape-html escapeHtml establishing etc eth0 ever everything example examples
-examplevotingapp_result examplevotingapp_vote examplevotingapp_worker exec exit exit_code expect experiment
-expire-logs-days exportfs exports express express.json express.urlencoded ext4 external external-check extra-addons
-fail-with-body fail_timeout failed failedRequests failureTest failure_action false fast fastcgi_pass faults fcgi-app
-field figure file file-format file-server files filter find first first-swarm fnT follow follower food for force
-force-new-cluster force-persist foreground forever form format forwardfor frR fragile.yml fresh from from-slot-1 front
-frontend function further-programs get getent gethostname gettext-base getting-started ghost global global-job goals
-gossip gossip.member.failed gpu grafana-cli grant granted green grep group_replication_group_name grpc-proxy happened
+Task.Name Task.Slot Tasks TestBinary TestCommand TestGroup TestLogical TestNot TestUnary Text The Then Title Two
+UNAUTHORIZED USER USR1 USR2 Unauthorized Updating Uptime Usage Use User-Agent VALKEY_DATA_DIR VALUES VERSION
+Variable_name Version Voting WHOAMI_NAME WHOAMI_PORT_NUMBER WORDPRESS_DB_HOST WORDPRESS_DB_PASSWORD
+WORDPRESS_DB_PASSWORD_FILE WORDPRESS_DB_USER WORKDIR WWW-Authenticate Welcome WorkingDir Www-Authenticate
+X-Content-Type-Options X-Forwarded-For X-Forwarded-Host X-Forwarded-Port X-Forwarded-Prefix X-Forwarded-Proto
+X-Forwarded-Server X-Real-Ip ZOOKEEPER_DATA_DIR ZOOKEEPER_DATA_LOG_DIR ZOO_DATA_DIR ZOO_DATA_LOG_DIR a-z a-z0-9 abc123
+access_log acknowledged acme action active add add-header add_header addr adds advertise-addr affinity after
+after-response alive all allkeys-lfu allkeys-lru allocated alpine alpine-release already already-voted alternative
+although always amd64 and anna answerers answers any aof_enabled api api-gateway api_key app app.get app.listen
+app.post app.yml app_db app_web appendonly application apr_pollset_poll apr_sockaddr_info_get apr_socket_connect
+apr_socket_recv apt-cache apt-get apt-mark aqf args aria-pressed arithmetic arrow ask asked asks aspen58 async atLeast
+attachable auth_basic auth_basic_user_file auth_request_set authorization auto_increment autolock availability
+available avg_ttl await await_startup azure-sql-edge back backend backends background bank_token base64 before behind
+belongs ben big billing bin binary_remote_addr bind bind-tools bind-utils bind9-dnsutils bind9-host birch31 blank blog
+blog-app blog.test blogstack blogstack_app blogstack_db blogstack_db-data blue body body_bytes_sent books
+bootstrap-server both box break bretfisher bridge bridge-utils briefConnections broken browser build build-arg
+build_hash build_snapshot build_timestamp busybox-httpd button bytes ca-certificate ca-certificates
+ca.rotation.completed ca.rotation.started cable cable-cut cable-mend cache cache.1 call_every called calls can
+candidate cannot caption cards cat cedar19 certificate cgi-bin challenge change chat check checks chmod chooses
+clickhouse clickhouse-server client client-fin client_body clients close closed.html cluster cluster-enabled
+cluster-id cluster_address cluster_enabled cluster_formation cluster_name cluster_uuid cockroach-data cockroachdb
+colour command committed complete completed compose compose-file compose.yaml condition config config-add config-rm
+config.delivered config.removed config_file configs conflicting connect connect-timeout connected_slaves connection
+connects console.log const constraint constraint-add constraint-rm constraints consul container container-crash
+container-label container-label-add container.exited container.health container.started container_name containers
+contains content-length content-type content_type continue controllers cookie cookie-jar copies core cores count
+counts cp-server cp-zookeeper cpu crash_after create created crown crt-base crt-list crt-store curl customer customers
+customers-v2 customers_db cypher-shell czf da-f daemon daemon-pause daemon-restart daemon-resume daemon-start
+daemon-stop daemon.paused daemon.started daemon.stopped data data-ascii data-binary data-field data-live data-raw
+data-swarm data-urlencode data-width data_dir data_directory data_file_directories database database_dir datalogdir
+day db-data db_pass db_pass2 dbfilename dead debian_version debug decided decisions default-authentication-plugin
+default-character-set default-crt default-mysql-client default-path default-server default.conf.template
+default_backend default_type defaultdatadir defaults_file defined-application defined-failures del-header delay demo
+demo-customers demo-gateway demo-invoices demo-products demo-webapp demo_api-gateway demo_customers demo_customers_db
+demo_default demo_invoices demo_invoices_db demo_products demo_products_db demo_viz demo_webapp demote denied
+deny_status dependencies depends_on deploy deploy.placement desired desired-state dev development device dig digest
+disk disk-lost disk.swarm-restored dns dnsrr docker docker-compose.yml docker-entrypoint docker-entrypoint-initdb
+docker-machine docker-php-entrypoint docker-socket-proxy docker.sock docker_gwbridge docker_process_sql dockerfile
+dockersamples document_uri does done down dpkg-query dport drain draw driver driver_opts drupal drupal_config dry-run
+dst dst_port dumb-init dump-header dynamic-cookie-key each early_hints east echo echo-all eclipse-mosquitto edge edit
+elasticsearch election election-spread else email-alert embair empties enable_feature encrypted endpoint-mode
+engine_path entry entrypoint entrypoints entrypoints.web.address env env-add env-rm environment err error_page
+escape-html escapeHtml establishing etc eth0 ever everything example examples examplevotingapp_result
+examplevotingapp_vote examplevotingapp_worker exec exit exit_code expect experiment expire-logs-days exportfs exports
+express express.json express.urlencoded ext4 external external-check extra-addons fail-with-body fail_timeout failed
+failedRequests failureTest failure_action false fast fastcgi_pass faults fcgi-app field figure file file-format
+file-server files filter find first first-swarm fnT follow follower food for force force-new-cluster force-persist
+foreground forever form format forwardfor frR fragile.yml fresh from from-slot-1 front frontend function
+further-programs get getent gethostname gettext-base getting-started ghost global global-job goals gossip
+gossip.member.failed gpu grafana-cli grant granted green grep group_replication_group_name grpc-proxy happened
 haproxy-alpine haproxy-debian haproxy-ubuntu has have head health health-cmd health-interval health-retries
-health-start-period health-timeout healthcheck healthy hears-leader held hello hello-world hello.yml here
-here-document hex hide hints history hit-counter hkP host hostname hostregexp hosts hpU html http http-check
-http-cookies http-errors http-keep-alive http-re http-request http-response http_auth http_code http_referer
-http_user_agent httpd httpd-foreground httpd-tools hungUp i386 icmp_seq ignore-persist ignores image images in-addr
-incident-18-easy incomplete incr index.html inetutils-ping infinity info information_schema ingress init init-addr
-init-and-join initial_cluster inner input input.fault inside inspect install install-drupal.sh install.php
-insufficient interfaces interval into invalid invalid_header invoice invoices invoices_db ip_hash iptables
-iputils-ping isVolatile is_args isolated item its itself jar java jenkins_home join join-token join_cluster json
-kafka-broker-api-versions kafka-cluster kafka-server-start kafka-topics keep-alive keepalive_timeout keeps keepsData
-key key.txt key1 key2 kibana-docker kill kind label label-add label-rm lacks language-packages larch64 large-prefix
-latest leader leader-dies leader-isolated least_conn least_time leave lesson lf-string lib library library.yml
-library_api library_data library_db library_web limit limit-cpu limit-memory limit_except line lines link-cut
-links-mend linux list listen listening live load-server-state-from-file load_dotenv load_module loadbalancer loan
-loans local local-config local_ip local_port localhost location locked locks log log-behind log-forward log-hash
+health-start-period health-timeout healthcheck healthy hears-leader held hello hello-world hello.yml here hex hide
+hints history hit-counter hkP host hostname hostregexp hosts hpU html http http-check http-cookies http-errors
+http-keep-alive http-re http-request http-response http_auth http_code http_referer http_user_agent httpd
+httpd-foreground httpd-tools hungUp i386 icmp_seq ignore-persist ignores image images in-addr incident-18-easy
+incomplete incr index.html inetutils-ping infinity info information_schema ingress init init-addr init-and-join
+initial_cluster inner input input.fault inside inspect install install-drupal.sh install.php insufficient interfaces
+interval into invalid invalid_header invoice invoices invoices_db ip_hash iptables iputils-ping isVolatile is_args
+isolated item its itself jar java jenkins_home join join-token join_cluster json kafka-broker-api-versions
+kafka-cluster kafka-server-start kafka-topics keep-alive keepalive_timeout keeps keepsData key key.txt key1 key2
+kibana-docker kill kind label label-add label-rm lacks language-packages larch64 large-prefix latest leader
+leader-dies leader-isolated least_conn least_time leave lenientPrograms lenientScripts lesson lf-string lib library
+library.yml library_api library_data library_db library_web limit limit-cpu limit-memory limit_except line lines
+link-cut links-mend linux list listen listening live load-server-state-from-file load_dotenv load_module loadbalancer
+loan loans local local-config local_ip local_port localhost location locked locks log log-behind log-forward log-hash
 log-mismatch log-profile log-up-to-date log_format login logs long look loop losing loss lost lucene_version machine
 machine-create machine-remove machine.power-off machine.power-on machines mail mail_token main-shell main-stderr
 main-stdout make manage manager manager-token manager.started manager.unlock-key managers managers-table maple77
@@ -108,7 +111,7 @@ mount-add mountAt moves mssql-server-linux mtu mydrupal mypass mysql mysql-clien
 mysql.createPool mysql2 mysqladmin mysqld mysqli_real_connect name names names-and-vips nameserver nats-server needs
 net net-tools netcat-openbsd netcat-traditional netshoot network network-add network-rm network.created networks new
 new.tgz newTemplate new_cluster newcomer next nexus-data nfs nfs4 nginx nginx-debug nicolaka nmap-ncat no-align
-no-auth-warning no-buffer no-cache no-check-certificate no-clobber no-healthcheck no-keepalive no-password
+no-auth-warning no-buffer no-cache no-check-certificate no-clobber no-healthcheck no-keepalive no-name no-password
 no-progress-meter no-proxy no-psqlrc no-raw no-resolve-image no-run-if-empty no-verbose noOwnPages no_root_squash
 nobody node node-exporter node-heartbeat node.hostname node.joined node.labels node.labels.cards node.labels.disk
 node.labels.gpu node.labels.proxy node.labels.rack node.labels.region node.labels.storage node.labels.votes

@@ -24,6 +24,8 @@ const SWITCH = /^(true|false|yes|no|on|off|none|null|required|optional)$/i;
 /** A variable or a template that a program fills in. */
 const REFERENCE = /^\$+(\(|\{[^}]*\}?$|[A-Z_][A-Z\d_]*$|[a-z]+(_[a-z]+)+$|\d$)|^(\{\{|<[\w -]+>$|`)/;
 const DEFAULT = /^(\$\{\w+:?-)([^}]+)\}$/;
+/** A visit takes one of several values. */
+const CHOICE = /^\{[^{}|]*\|[^{}]*\}$/;
 const EXPRESSION = /^[a-z_$][\w$]*(\.[\w$]+)*[([]|^(process|os|req|this|self|config|env)\./i;
 const ADDRESS = /^[a-z][\w+:]{0,30}:\/\//i;
 
@@ -124,6 +126,11 @@ function credentialAt(text: string, from: number, to: number, isBare = false): S
   const value = isBare ? unenclosed(text, from, to) : text.slice(from, to);
   const [, reference, fallback] = DEFAULT.exec(value) ?? [];
   if (reference) return credentialAt(text, from + reference.length, from + reference.length + fallback!.length);
+  if (CHOICE.test(value))
+    return [...value.matchAll(/[^{|}]+/g)].map(({ 0: { length }, index }) => ({
+      from: from + index,
+      to: from + index + length,
+    }));
   const isElsewhere = REFERENCE.test(value) || isPath(value) || ADDRESS.test(value) || value.startsWith('-----');
   if (isElsewhere || SWITCH.test(value) || value.trim() === '') return [];
   if (isBare && (EXPRESSION.test(value) || /^([[{|]|Bearer$|Basic$)/.test(value))) return [];

@@ -75,6 +75,7 @@ it('warns of items that are added, while others are counted', async () => {
 });
 
 it("takes the passwords in a visit's body for private", () => {
-  const found = credentialsIn('body: user[password]=Rails33abc&pass={Alpha11abc|Beta22abc}&item={book|pen}');
-  expect(found.map(({ value }) => value).sort()).toEqual(['Alpha11abc', 'Beta22abc', 'Rails33abc']);
+  const text = 'body: user[password]=Rails33abc&pass={Alpha11abc|Beta22abc}&item={book|pen}';
+  const found = credentialsIn(text, { kind: 'value' });
+  expect(found.map(({ from, to }) => text.slice(from, to)).sort()).toEqual(['Alpha11abc', 'Beta22abc', 'Rails33abc']);
 });
