@@ -21,7 +21,7 @@ export default defineConfig({
     },
     tags: TAGS,
     // Keeps transformed files for the other projects and for later runs.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     css: { include: [/tokens\.css/] },
     maxWorkers: workers,
     // These limits only catch hangs, since shared machines can stall for seconds. `npm run bench` measures speed.

@@ -35,7 +35,7 @@ const CHECKS = {
   build: ['node_modules/vite/bin/vite.js', 'build', '--bypass-lock', '--logLevel=warn', `--outDir=${JOURNEY_SITE}`],
   types: ['src/tooling/types.mjs'],
   imports: [
-    'node_modules/dependency-cruiser/bin/dependency-cruise.mjs',
+    'node_modules/dependency-cruiser/bin/dependency-cruiser.mjs',
     '--config=.dependency-cruiser.cjs',
     'src',
     'e2e',

@@ -21,9 +21,9 @@ describe('a lesson of format 1', () => {
   test('is saved as Markdown with all its parts', () => {
     const { text, extension } = lessonFileOf(formatOne(step));
     expect(extension).toBe('md');
-    const { text: _text, ...parts } = step;
+    const { text: _text, [SAVED_VIEW_KEY]: view, ...parts } = step;
     const [saved] = read(text).steps;
-    expect(saved).toMatchObject(parts);
+    expect(saved).toMatchObject({ ...parts, view });
     expect(buttonsOf(saved)).toEqual(buttonsOf(step));
   });
 

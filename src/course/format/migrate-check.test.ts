@@ -1,3 +1,4 @@
+// @module-tag medium
 import { expect, test } from 'vitest';
 import { LessonPlayer } from '../../testing/fixtures/lesson-player.ts';
 import { readLessonFile } from './lesson-formats.ts';
@@ -29,7 +30,7 @@ test.each([
   expect(migrateCheck({ not: { happened, where: before } })).toEqual({ not: { happened, where } });
 });
 
-test('a goal on the text of a reason is still met, and only by that reason', { tags: ['medium'] }, async () => {
+test('a goal on the text of a reason is still met, and only by that reason', async () => {
   const goal = (node: string): string =>
     `- { say: ${node}, check: { happened: net.dropped, where: { reason: cable of ${node} is out } } }`;
   const source = `---\ntitle: Old\ncluster: { managers: 3 }\n---\n## Step\nText\n\`\`\`goals\n${goal('node2')}\n${goal('node3')}\n\`\`\`\n`;

@@ -10,7 +10,7 @@ describe('the heartbeat log', () => {
     departs,
     arrives: departs + 300,
     kind,
-    ...(dropped && { dropped: { at: departs + 10, reason: dropped } }),
+    ...(dropped && { dropped: { at: departs + 10, reasonCode: { code: dropped } } }),
   });
   const picture = (now: number, messages: MessageView[]) => ({ now, messages });
 
@@ -18,14 +18,11 @@ describe('the heartbeat log', () => {
     const heartbeatLog = new HeartbeatLog();
     heartbeatLog.record(picture(10, [message(1, 5, 'dispatcher.heartbeat'), message(2, 6, 'raft.heartbeat')]));
     heartbeatLog.record(
-      picture(20, [
-        message(1, 5, 'dispatcher.heartbeat', 'node2 has no power'),
-        message(3, 15, 'dispatcher.heartbeat'),
-      ]),
+      picture(20, [message(1, 5, 'dispatcher.heartbeat', 'packet-loss'), message(3, 15, 'dispatcher.heartbeat')]),
     );
-    expect(heartbeatLog.heartbeats.map(({ at, lost }) => [at, lost])).toEqual([
-      [5, 'node2 has no power'],
-      [15, null],
+    expect(heartbeatLog.heartbeats.map(({ at, isLost }) => [at, isLost])).toEqual([
+      [5, true],
+      [15, false],
     ]);
   });
 });
