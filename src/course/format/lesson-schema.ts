@@ -29,11 +29,12 @@ export const list = <Item extends v.GenericSchema>(item: Item, maxLength: number
   v.pipe(v.array(v.unknown()), v.maxLength(maxLength), v.array(item));
 
 /** The schema of a Markdown format's version number. It is optional, so that a file written by hand needs none. */
-export const formatVersion = (known: readonly number[], errorMessage: () => string) =>
+export const formatVersion = <const Version extends number>(known: readonly Version[], errorMessage: () => string) =>
   v.optional(
     v.pipe(
       v.unknown(),
       v.check((format) => known.some((one) => one === format), errorMessage),
+      v.transform((format) => format as Version),
     ),
   );
 

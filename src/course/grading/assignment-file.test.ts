@@ -7,6 +7,7 @@ const course = (id) => (id === 'stack' ? lesson : undefined);
 const assignment = {
   id: 'homework-2',
   title: 'Homework: “2”',
+  format: 1,
   items: [{ id: 'stack' }, { id: 'own-raft', source: lesson }, { id: 'incident-18-easy' }],
 };
 const text = writeAssignment(assignment);
@@ -18,10 +19,14 @@ test.each([
   expect(readAssignment(file, course)).toEqual(assignment);
 });
 
-test('only format 2 says that no earlier release has made it, and writing keeps the format', () => {
-  const current = text.replace('Assignment: 1', 'Assignment: 2');
-  expect(readAssignment(current, course)).toEqual({ ...assignment, oldestEngine: 15 });
-  for (const file of [text, current]) expect(writeAssignment(readAssignment(file, course))).toBe(file);
+test.each([
+  ['format 1', text, 1],
+  ['format 2', text.replace('Assignment: 1', 'Assignment: 2'), 2],
+  ['no format', text.replace('swarmscopeAssignment: 1\n', ''), undefined],
+  ['only a lesson', lesson, undefined],
+])('a file with %s keeps its format when it is passed on', (_what, file, format) => {
+  const opened = readAssignment(file, course);
+  expect([opened.format, readAssignment(writeAssignment(opened), course).format]).toEqual([format, format]);
 });
 
 test('a lesson file is an assignment whose id survives an edit', () => {

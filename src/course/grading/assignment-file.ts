@@ -13,7 +13,6 @@ import { readYaml } from '../format/markdown/read-yaml.ts';
 import {
   type Assignment,
   type CourseSource,
-  FORMAT_2_ENGINE,
   instructionsSchema,
   lessonOfItem,
   predictionsSchema,
@@ -66,7 +65,12 @@ export function readAssignment(file: string, courseSource: CourseSource): Assign
     const ids = idsOfLessonFile(title, fileId);
     return { id: ids.assignment, title, items: [{ id: ids.item, source }] };
   }
-  const { lessons, ...settings } = readYaml(frontMatter, yaml, lineCount(opening) + 1);
+  const {
+    swarmscopeAssignment: format,
+    assignment: id,
+    lessons,
+    ...settings
+  } = readYaml(frontMatter, yaml, lineCount(opening) + 1);
   const sources = readSources(source.slice(head.length), lineCount(head) + 1, lessons);
   const items = lessons.map((lesson) => ({ id: lesson, ...(sources.has(lesson) && { source: sources.get(lesson)! }) }));
   for (const item of items) {
@@ -77,16 +81,7 @@ export function readAssignment(file: string, courseSource: CourseSource): Assign
       throw new BadLesson(t`In the lesson “${item.id}”: ${error.message}`);
     }
   }
-  return { ...migrate(settings), items };
-}
-
-/** A file without a version counts as format 1, because earlier releases needed none. */
-function migrate({
-  swarmscopeAssignment,
-  assignment,
-  ...settings
-}: Omit<v.InferOutput<typeof frontMatter>, 'lessons'>): Omit<Assignment, 'items'> {
-  return { id: assignment, ...settings, ...(swarmscopeAssignment === 2 && { oldestEngine: FORMAT_2_ENGINE }) };
+  return { id, ...settings, ...(format && { format }), items };
 }
 
 function readSources(body: string, firstLine: number, ids: readonly string[]): Map<string, string> {
@@ -113,11 +108,11 @@ export function writeAssignment({
   title,
   instructions,
   predictions,
-  oldestEngine,
+  format,
   items,
 }: Assignment): string {
   const settings = stringify({
-    swarmscopeAssignment: oldestEngine ? 2 : 1,
+    swarmscopeAssignment: format,
     assignment,
     title,
     instructions: instructions?.trim() || undefined,

@@ -17,8 +17,11 @@ export interface Assignment {
   instructions?: string | undefined;
   /** `unscored` gives no points for questions that precede their explanation. Older assignments score them. */
   predictions?: 'unscored' | undefined;
-  /** No earlier engine can open it. Absent if an earlier release may have made it. */
-  oldestEngine?: number | undefined;
+  /**
+   * 1: a release up to 1.3.0 has written it. 2: none of those can open it. Absent if its file does not say, as a lesson
+   * file or a hand-written one.
+   */
+  format?: 1 | 2 | undefined;
   items: readonly AssignmentItem[];
 }
 
@@ -26,9 +29,9 @@ export const MAX_INSTRUCTIONS = 4000;
 
 export const instructionsSchema = v.optional(v.pipe(v.string(), v.maxLength(MAX_INSTRUCTIONS)));
 export const predictionsSchema = v.optional(v.literal('unscored'));
-export const oldestEngineSchema = v.optional(v.number());
+export const formatSchema = v.picklist([1, 2]);
 
-/** The `oldestEngine` of a new assignment: that of the first release which reads format 2. */
+/** The engine of the first release that reads format 2. */
 export const FORMAT_2_ENGINE = 15;
 
 export interface AssignmentItem {

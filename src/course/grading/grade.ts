@@ -5,14 +5,14 @@ import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challen
 import { blocksOf, type Lesson, type Step } from '../format/lesson.ts';
 import { INCIDENT_STEPS, isIncident } from '../incidents/incident.ts';
 import { outline } from '../outline.ts';
-import type { Assignment } from './assignment.ts';
+import { type Assignment, FORMAT_2_ENGINE } from './assignment.ts';
 import { type Challenge, challengeOf, gradedSteps, withoutFailureTest } from './challenge.ts';
 import type { ItemResult, Result } from './result.ts';
 import { challengePoints, isRight, POINTS, percentOf } from './score.ts';
 import { isSameLayout, layoutOf } from './work.ts';
 
 /** A lesson, test or incident in the teacher's copy of the assignment. */
-export interface GradedItem extends Pick<Assignment, 'predictions' | 'oldestEngine'> {
+export interface GradedItem extends Pick<Assignment, 'predictions' | 'format'> {
   id: string;
   lesson: Lesson;
 }
@@ -40,8 +40,8 @@ export interface ChallengeGrade {
   hints: number;
   points: number;
   replay?: ChallengeReplay;
-  /** Today's failure test fails the run, and the file's word that an earlier one passed it counts. */
-  isTestTrusted?: true;
+  /** Only today's failure test fails the run, and the file says that it passed. `trusted`: the file's word counts. */
+  disputedTest?: 'trusted' | 'overruled';
   failure?: string;
 }
 
@@ -173,7 +173,7 @@ export function claimedHints(lesson: Lesson, step: number, { work }: Pick<ItemRe
 }
 
 async function replayedChallenge(
-  { lesson, oldestEngine }: GradedItem,
+  { lesson, format }: GradedItem,
   step: number,
   submitted: ItemResult,
   replayChallenge: ReplayChallenge,
@@ -181,18 +181,20 @@ async function replayedChallenge(
   const claimed = claimedHints(lesson, step, submitted);
   const recording = submitted.recordings[step];
   if (!recording) return challengeGrade(lesson, step, submitted, 'open', claimed);
-  const challenge = { ...challengeOf(lesson, step), ...(oldestEngine && { oldestEngine }) };
+  const challenge = { ...challengeOf(lesson, step), ...(format === 2 && { oldestEngine: FORMAT_2_ENGINE }) };
   const tested = await replayChallenge(challenge, recording);
-  // The releases that could have made an assignment without `oldestEngine` had laxer failure tests.
-  const mayBeTrusted = !oldestEngine && submitted.work[step]?.solved && typeof tested !== 'string' && !tested.isSolved;
-  const untested = mayBeTrusted ? withoutFailureTest(challenge) : null;
-  const replay = untested ? await replayChallenge(untested, recording) : tested;
+  // Earlier releases had laxer failure tests. A result can be forged, so only the assignment shows that one applied.
+  const isDisputed = format !== 2 && submitted.work[step]?.solved && typeof tested !== 'string' && !tested.isSolved;
+  const lenient = isDisputed ? withoutFailureTest(challenge) : null;
+  const untested = lenient && (await replayChallenge(lenient, recording));
+  const replay = untested && format === 1 ? untested : tested;
   if (typeof replay === 'string')
     return { ...challengeGrade(lesson, step, submitted, 'unreadable', claimed), failure: replay };
   // If the hint count was edited, the seal does not match and every hint counts, so editing gains nothing.
   const hints = replay.isSolved ? (replay.hints ?? challenge.hints) : claimed;
   const grade = challengeGrade(lesson, step, submitted, replay.isSolved ? 'passed' : 'unmet', hints);
-  return { ...grade, replay, ...(untested && grade.state === 'passed' && { isTestTrusted: true }) };
+  const failsOnlyTest = typeof untested === 'object' && untested?.isSolved && grade.state !== 'shown';
+  return { ...grade, replay, ...(failsOnlyTest && { disputedTest: format === 1 ? 'trusted' : 'overruled' }) };
 }
 
 function challengeGrade(

@@ -47,11 +47,11 @@ export interface Roster {
 
 /** Parses the lessons of an assignment. Throws `BadLesson`. */
 export function markingSchemeOf(assignment: Assignment, courseSource: CourseSource): MarkingScheme {
-  const { id, title, predictions, oldestEngine } = assignment;
+  const { id, title, predictions, format } = assignment;
   const isNamedByTitle = isLessonFile(assignment) && id === idsOfLessonFile(title).assignment;
   const items = assignment.items.map((item) => {
     const lesson = lessonOfItem(item, courseSource);
-    return { id: item.id, lesson: isNamedByTitle ? { ...lesson, isNamedByTitle } : lesson, predictions, oldestEngine };
+    return { id: item.id, lesson: isNamedByTitle ? { ...lesson, isNamedByTitle } : lesson, predictions, format };
   });
   return { id, title, items };
 }
@@ -170,7 +170,9 @@ function remarksOn(student: Student, all: readonly Student[]): Remark[] {
     formerNames && t`The name was changed from ${formerNames}.`,
     laterNames && t`Also handed in as ${laterNames}.`,
     others.some(hasSameName) && t`Another result has the same name.`,
-    challenges.some(({ isTestTrusted }) => isTestTrusted) &&
+    challenges.some(({ disputedTest }) => disputedTest === 'overruled') &&
+      t`Only today's failure test fails this work. Releases up to 1.3.0 had a laxer one, which counts only for an assignment with “swarmscopeAssignment: 1”.`,
+    challenges.some(({ disputedTest }) => disputedTest === 'trusted') &&
       t`Today's failure test fails this work. The assignment is of an earlier release, so that verdict was taken from the file.`,
     replays.some(({ match }) => match === 'adapted') &&
       t`Made with another version of Swarmscope or of a lesson, so the replay is approximate.`,

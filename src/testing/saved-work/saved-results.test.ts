@@ -46,7 +46,7 @@ test.each([
 
 test.each([
   ['holds', sample('final-project/assignment.md')],
-  ['only names', '---\nassignment: project\ntitle: Project\nlessons: [final-project]\n---\n'],
+  ['only names', '---\nswarmscopeAssignment: 1\nassignment: project\ntitle: Project\nlessons: [final-project]\n---\n'],
 ])(
   'a final project that only release a6967708 passes keeps its score if the assignment %s the lesson',
   { timeout: 120_000 },
@@ -78,6 +78,13 @@ test.each([
   expect(grade.items[0].challenges).toMatchObject([{ state: 'unmet', points: 0 }]);
 });
 
+test('that project fails, with a note, if the assignment states no format', { timeout: 240_000 }, async () => {
+  const scheme = markingSchemeOf(readAssignment(project.replace('swarmscopeAssignment: 1\n', ''), noCourse), noCourse);
+  const [{ grade, remarks }] = rosterOf([await gradeFile(scheme, 'result', OLD_PROJECT, replayer())]).rows;
+  expect(grade.items[0].challenges).toMatchObject([{ state: 'unmet', points: 0 }]);
+  expect(remarks).toContainEqual({ level: 'note', text: expect.stringContaining("Only today's failure test") });
+});
+
 test.each([
   ['with `curl api api api` and Traefik 3.3', 'network', 'ports, reverse-proxy, websockets'],
   [
@@ -96,7 +103,7 @@ test.each([
 
 test('an assignment of format 2 opens', () => {
   const assignment = readAssignment(sample('format-2.md'), (id) => courseFiles('en').get(id));
-  expect(assignment).toMatchObject({ id: 'project-qwerty', oldestEngine: 15, items: [{ id: 'final-project' }] });
+  expect(assignment).toMatchObject({ id: 'project-qwerty', format: 2, items: [{ id: 'final-project' }] });
 });
 
 test('a lesson with both verdicts of the failure test opens', () => {

@@ -5,8 +5,8 @@
 import * as v from 'valibot';
 import {
   type Assignment,
+  formatSchema,
   instructionsSchema,
-  oldestEngineSchema,
   predictionsSchema,
 } from '../../../course/grading/assignment.ts';
 import { type ItemResult, itemResultSchema, type Result } from '../../../course/grading/result.ts';
@@ -46,7 +46,7 @@ export const receivedSchema = v.object({
     title: v.string(),
     instructions: instructionsSchema,
     predictions: predictionsSchema,
-    oldestEngine: oldestEngineSchema,
+    format: v.optional(formatSchema),
     items: v.array(v.object({ id: v.string(), source: v.exactOptional(v.string()) })),
   }),
   origin: v.nullable(v.string()),

@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import { create } from 'zustand';
 import {
   type Assignment,
+  formatSchema,
   instructionsSchema,
-  oldestEngineSchema,
   predictionsSchema,
 } from '../../../course/grading/assignment.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
@@ -27,7 +27,8 @@ const entrySchema = v.looseObject({
   title: v.string(),
   instructions: instructionsSchema,
   predictions: predictionsSchema,
-  oldestEngine: oldestEngineSchema,
+  /** Null if its file states none. */
+  format: v.nullish(formatSchema),
   items: v.array(v.object({ id: v.string(), source: v.exactOptional(v.string()) })),
   isShared: v.optional(v.boolean()),
   isDeleted: v.optional(v.boolean()),
@@ -43,21 +44,18 @@ let unsaved: Record<string, Entry | undefined> = {};
 /** Reads the storage anew, because another tab may have written to it. */
 const readEntries = (): Record<string, unknown> => ({ ...v.parse(storedSchema, readSetting(STORAGE_KEY)), ...unsaved });
 
+/** Releases up to 1.3.0 stored no format. */
+function migrate({ id, title, instructions, predictions, format = 1, items }: Entry & { id: string }): Assignment {
+  return { id, title, instructions, predictions, format: format ?? undefined, items };
+}
+
 function currentState(): OwnAssignments {
   const readable = Object.entries(readEntries()).flatMap(([id, entry]) =>
     v.is(entrySchema, entry) ? [{ ...entry, id }] : [],
   );
-  const plain = ({ id, title, instructions, predictions, oldestEngine, items }: Assignment): Assignment => ({
-    id,
-    title,
-    instructions,
-    predictions,
-    oldestEngine,
-    items,
-  });
   return {
-    assignments: readable.filter(({ isDeleted }) => !isDeleted).map(plain),
-    deleted: readable.filter(({ isDeleted }) => isDeleted).map(plain),
+    assignments: readable.filter(({ isDeleted }) => !isDeleted).map(migrate),
+    deleted: readable.filter(({ isDeleted }) => isDeleted).map(migrate),
     shared: readable.filter(({ isShared }) => isShared).map(({ id }) => id),
     isLost: Object.keys(unsaved).length > 0,
   };
@@ -79,9 +77,9 @@ function updateEntry(id: string, changes: Partial<Entry>): void {
 }
 
 /** Stores an assignment, replacing the one with the same id. */
-export function saveAssignment({ id, title, instructions, predictions, oldestEngine, items }: Assignment): void {
+export function saveAssignment({ id, title, instructions, predictions, format, items }: Assignment): void {
   void askForPersistentStorage();
-  updateEntry(id, { title, instructions, predictions, oldestEngine, items: [...items], isDeleted: false });
+  updateEntry(id, { title, instructions, predictions, format: format ?? null, items: [...items], isDeleted: false });
 }
 
 export const markShared = (id: string): void => updateEntry(id, { isShared: true });

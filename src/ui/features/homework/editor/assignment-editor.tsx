@@ -17,6 +17,7 @@ import {
   parsedItemOf,
   pointsFor,
   updatedItem,
+  withItems,
 } from './assignment-edits.ts';
 import { ItemPicker } from './item-picker.tsx';
 
@@ -40,7 +41,7 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
   const apply = (changed: Items): void => {
     setUndoStack([...undoStack, items]);
     setPending(null);
-    saveAssignment({ ...assignment, items: changed });
+    saveAssignment(withItems(assignment, changed));
   };
   const edit = (changed: Items): void =>
     isShared && editWarnings(items, changed).length > 0 ? setPending(changed) : apply(changed);

@@ -10,6 +10,7 @@ import {
   parsedItemOf,
   pointsFor,
   updatedItem,
+  withItems,
 } from './assignment-edits.ts';
 
 const text = '---\ntitle: Mine\n---\n## Read\n\nSome text.\n';
@@ -65,4 +66,13 @@ test('another right answer regrades earlier results, and reordered answers void 
   const warning = (answers: string): string => editWarnings(before, asking(answers)).join();
   expect(warning('{ say: A }, { say: B, right: true, feedback: F }')).toContain('graded by the new ones');
   expect(warning('{ say: B, right: true, feedback: F }, { say: A }')).toContain('will not count');
+});
+
+test("an earlier release's assignment is no longer one once it gets its first failure test", () => {
+  const tested = own(challenge.replace('service: web, running: 2', 'failureTest: passes'));
+  const formatAfter = (before, after) => withItems({ id: 'a', title: 'A', format: 1, items: before }, after).format;
+  expect(formatAfter([own(text)], [tested])).toBeUndefined();
+  expect(formatAfter([own(text)], [own(challenge)])).toBe(1);
+  expect(formatAfter([tested], [tested, { id: 'incident-18-easy' }])).toBe(1);
+  expect(withItems(newAssignment('A'), [tested]).format).toBe(2);
 });

@@ -4,13 +4,8 @@ import type { Lesson } from '../../../../course/format/lesson.ts';
 import { lessonFileOf } from '../../../../course/format/lesson-formats.ts';
 import { randomLetters } from '../../../../course/format/lesson-id.ts';
 import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
-import {
-  type Assignment,
-  type AssignmentItem,
-  FORMAT_2_ENGINE,
-  lessonOfItem,
-} from '../../../../course/grading/assignment.ts';
-import { gradedSteps } from '../../../../course/grading/challenge.ts';
+import { type Assignment, type AssignmentItem, lessonOfItem } from '../../../../course/grading/assignment.ts';
+import { challengeOf, gradedSteps, withoutFailureTest } from '../../../../course/grading/challenge.ts';
 import { claimedGrade } from '../../../../course/grading/grade.ts';
 import { isSameLayout, layoutOf, withoutRightAnswers } from '../../../../course/grading/work.ts';
 import { incidentWithId } from '../../../../course/incidents/incident.ts';
@@ -23,7 +18,18 @@ const RANDOM_LETTERS = 6;
 /** The random letters keep two teachers' "Homework 1" apart. */
 export function newAssignment(title: string, items: readonly AssignmentItem[] = []): Assignment {
   const id = `${slugOf(title)}-${randomLetters(RANDOM_LETTERS)}`;
-  return { id, title, predictions: 'unscored', oldestEngine: FORMAT_2_ENGINE, items };
+  return { id, title, predictions: 'unscored', format: 2, items };
+}
+
+/** No earlier release has judged a failure test that is added today, so the assignment then loses format 1. */
+export function withItems(assignment: Assignment, items: readonly AssignmentItem[]): Assignment {
+  const isNewlyTested = assignment.format === 1 && !assignment.items.some(hasFailureTest) && items.some(hasFailureTest);
+  return { ...assignment, items, ...(isNewlyTested && { format: undefined }) };
+}
+
+function hasFailureTest(item: AssignmentItem): boolean {
+  const { lesson } = parsedItemOf(item);
+  return lesson !== undefined && gradedSteps(lesson).some((step) => withoutFailureTest(challengeOf(lesson, step)));
 }
 
 /** Returns an item with the current source of a built-in or user lesson, or undefined if it has errors. */
