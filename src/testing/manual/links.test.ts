@@ -1,7 +1,7 @@
 // @module-tag medium
 /** Checks the manual's links and anchors, as Markdown and as a site, and the names of the controls that it mentions. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { posix } from 'node:path';
+import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
+import { posix, sep } from 'node:path';
 import { expect, test } from 'vitest';
 import { renderMarkdown, sectionsOf } from '../../tooling/manual/markdown.mjs';
 import { renderManual } from '../../tooling/manual/render-manual.mjs';
@@ -9,17 +9,7 @@ import { manualPassages } from '../../tooling/search/manual-passages.mjs';
 import { MANUAL_PAGES } from '../../ui/state/manual.ts';
 
 const names = readdirSync('docs').filter((name) => name.endsWith('.md'));
-const notes = [
-  '',
-  'course',
-  'diagnosis',
-  'testing',
-  'testing/bench',
-  'testing/saved-work',
-  'tooling',
-  'ui',
-  'worker',
-].map((part) => posix.join('src', part, 'README.md'));
+const notes = globSync('src/**/README.md').map((path) => path.replaceAll(sep, '/'));
 const files = ['README.md', 'CHANGELOG.md', ...notes, ...names.map((name) => `docs/${name}`)];
 const read = (file) => readFileSync(file, 'utf8');
 const pages = new Map(files.map((file) => [file, sectionsOf(read(file))]));

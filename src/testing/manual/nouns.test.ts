@@ -8,8 +8,10 @@ import { expect, test } from 'vitest';
 const SYNONYMS =
   /\b(scenes?|presets?|stor(y|ies)|chapters?|challenges?|puzzles?|incidents?|homework|tour|timeline|scrubber|autosave[sd]?|findings|(this|your|saved) session|(next|previous) moment)\b/i;
 
-// Teachers present scenes, errors in a file name its keys, programs read the class results, and the search knows old words.
-const EXEMPT = /presenting|talks|course\/(format|playtest)|roster-table|palette\/keywords/;
+// Teachers present scenes, and keep and hand out a lecture's chapters. Errors in a file name its keys, programs read the
+// class results, and the search knows old words.
+const EXEMPT =
+  /presenting|talks|features\/keep|player\/handout|course\/(format|playtest)|roster-table|palette\/keywords/;
 
 const section = (file, title) => readFileSync(file, 'utf8').split(`## ${title}\n`)[1].split('\n## ')[0];
 const proseOf = (text) => text.replace(/`[^`]*`|\]\([^)]*\)|\{\w+[,}]|incident-\d/g, '');
