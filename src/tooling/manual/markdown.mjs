@@ -80,7 +80,7 @@ class PageRenderer extends Renderer {
  * Returns the path in the repository of a link's target, or null if it is not a file outside `docs`.
  * @param {string} href
  */
-export const sourcePath = (href) => (href.startsWith('../') ? posix.join('docs', href) : null);
+export const sourcePath = (href) => (href.startsWith('../') ? posix.join('docs', href.replace(/#.*/, '')) : null);
 
 /**
  * Returns the site's page for a source file. All pages are in one folder, so they share their relative addresses.
@@ -91,7 +91,7 @@ export const sourcePage = (path) => `source-${path.replaceAll(/\W+/g, '-')}.html
 /** @param {string} href */
 export function siteAddress(href) {
   const path = sourcePath(href);
-  return path === null ? href.replace(/^([\w-]+)\.md(?=#|$)/, '$1.html') : sourcePage(path);
+  return path === null ? href.replace(/^([\w-]+)\.md(?=#|$)/, '$1.html') : href.replace(/^[^#]*/, sourcePage(path));
 }
 
 /**

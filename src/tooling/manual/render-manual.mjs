@@ -1,6 +1,6 @@
 // Turns `docs` into a static site. Every address in it is relative, so it works under any path.
 import { readdirSync, readFileSync } from 'node:fs';
-import { extname, join } from 'node:path';
+import { extname, join, posix } from 'node:path';
 import { root } from '../ensure.mjs';
 import { layout } from './layout.mjs';
 import { renderMarkdown, sectionsOf, siteAddress, sourcePage, sourcePath } from './markdown.mjs';
@@ -18,11 +18,9 @@ export async function renderManual() {
   const pages = names.map((name) => pageOf(siteAddress(name), read(`docs/${name}`)));
   const links = pages.flatMap(({ sections }) => sections).flatMap(({ links }) => links);
   const site = styles();
-  for (const href of new Set(links.map(({ href }) => href))) {
-    const path = sourcePath(href);
-    if (path !== null) pages.push(pageOf(sourcePage(path), listing(path)));
-    else if (href.startsWith('images/')) site.set(href, readFileSync(join(root, 'docs', href)));
-  }
+  for (const path of new Set(links.map(({ href }) => sourcePath(href))))
+    if (path !== null) pages.push(pageOf(sourcePage(path), path.endsWith('/README.md') ? notes(path) : listing(path)));
+  for (const { href } of links) if (href.startsWith('images/')) site.set(href, readFileSync(join(root, 'docs', href)));
   const shared = { navigation: navigation(), themeScript: read('src/tooling/manual/theme.js') };
   for (const page of pages) site.set(page.file, layout(page, shared));
   return site;
@@ -33,6 +31,17 @@ export async function renderManual() {
  * @param {string} source
  */
 const pageOf = (file, source) => ({ file, sections: sectionsOf(source), content: renderMarkdown(source) });
+
+/**
+ * Returns the notes beside some code as a page of the manual. Their links to further source files become plain text.
+ * @param {string} path
+ */
+function notes(path) {
+  return read(path).replaceAll(/\[([^\]]+)\]\((?!https?:|#)([^)]+)\)/g, (_link, text, href) => {
+    const target = posix.relative('docs', posix.join(posix.dirname(path), href));
+    return target.startsWith('../') ? text : `[${text}](${target})`;
+  });
+}
 
 /** @param {string} path */
 function listing(path) {
