@@ -14,7 +14,7 @@ import { dragging } from './dragging.ts';
 import { drawing } from './drawing/drawing.ts';
 import { elections } from './elections.ts';
 import { failureTest } from './failure-test.ts';
-import { firstScreen } from './first-screen/first-screen.ts';
+import { atRest, firstScreen } from './first-screen/first-screen.ts';
 import { lessonPage } from './first-screen/lesson-page.ts';
 import { links } from './first-screen/links.ts';
 import { grading } from './grading.ts';
@@ -63,6 +63,7 @@ const sections: readonly Section[] = [
   grading,
   start,
   firstScreen,
+  atRest,
   lessonPage,
   links,
   release,

@@ -11,6 +11,8 @@ export const targets = {
   placementMilliseconds: 100,
   /** Any cost of the page, as a multiple of the latest release's. */
   releaseRatio: 1.1,
+  /** The time to the first picture, as a multiple of that at 565d00de. */
+  firstPictureRatio: 0.7,
   /** For the first screen with traffic, and for five managers with messages in flight. */
   framesPerSecond: 58,
   /** Work of the page's main thread for five managers with messages in flight. */

@@ -2,7 +2,7 @@
 import type { Browser } from '@playwright/test';
 import { projectRoot, withBuiltPage } from '../browser.ts';
 import type { Measurement, Section } from '../measurement.ts';
-import { references } from '../reference-figures.ts';
+import { references, targets } from '../reference-figures.ts';
 import { buildEarlierPage, RELEASE } from './earlier-page.ts';
 import { mainThread } from './main-thread.ts';
 import { type Line, type Packet, type SlowServer, serveSlowly } from './slow-server.ts';
@@ -15,22 +15,28 @@ const VISITS = 7;
 export const firstScreen: Section = {
   name: 'first-screen',
   title: `The first screen in Chromium (1366x650, no GPU; loading at 10 Mbit/s with the main thread slowed ${SLOWDOWN} times)`,
-  run: () =>
-    withBuiltPage(async (chrome, _, outDir) => {
-      const earlierDir = buildEarlierPage(projectRoot(), RELEASE);
-      const today = await serveSlowly(outDir, LINE);
-      const earlier = earlierDir === null ? null : await serveSlowly(earlierDir, LINE);
-      try {
-        return [
-          ...(await loading(chrome, today, earlier)),
-          ...(await mainThread(chrome, today.address, earlier?.address ?? null)),
-        ];
-      } finally {
-        today.close();
-        earlier?.close();
-      }
-    }),
+  run: () => withSlowServers(loading),
 };
+
+export const atRest: Section = {
+  name: 'at-rest',
+  title: 'The first screen in Chromium, once it has loaded (1366x650, no GPU)',
+  run: () => withSlowServers((chrome, today, earlier) => mainThread(chrome, today.address, earlier?.address ?? null)),
+};
+
+function withSlowServers(measure: typeof loading): Promise<Measurement[]> {
+  return withBuiltPage(async (chrome, _, outDir) => {
+    const earlierDir = buildEarlierPage(projectRoot(), RELEASE);
+    const today = await serveSlowly(outDir, LINE);
+    const earlier = earlierDir === null ? null : await serveSlowly(earlierDir, LINE);
+    try {
+      return await measure(chrome, today, earlier);
+    } finally {
+      today.close();
+      earlier?.close();
+    }
+  });
+}
 
 export function row(what: string, unit: string, values: number[], more: Partial<Measurement> = {}): Measurement {
   return { what, unit, values, better: 'less', ...more };
@@ -56,7 +62,7 @@ async function loading(chrome: Browser, today: SlowServer, earlier: SlowServer |
   };
   const sent = now.map(({ sentBy, killed }) => sentBy(killed));
   return [
-    ...compared('first picture', 'picture', 1),
+    ...compared('first picture', 'picture', targets.firstPictureRatio),
     ...compared('Kill the leader has taken effect', 'killed', 1),
     row('  downloaded by then, compressed', 'KB', sent.map(kilobytes), {
       beside: `${largest(sent[0]!)}; ${references.bytes}`,

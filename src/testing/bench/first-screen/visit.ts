@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 /** One visit with an empty cache: the user presses Kill the leader as soon as it is in sight. */
 import type { Browser } from '@playwright/test';
-import { VIEWPORT } from '../browser.ts';
+import { openPlainTab } from './plain-tab.ts';
 import type { Packet, SlowServer } from './slow-server.ts';
 
 /** Milliseconds since navigation. */
@@ -38,21 +38,16 @@ export async function coldVisit<Result>(
   slowdown: number,
   act: (limitMs: number) => void,
 ): Promise<Result & { origin: number }> {
-  const context = await chrome.newContext({ viewport: VIEWPORT });
-  const page = await context.newPage();
-  const session = await context.newCDPSession(page);
-  await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown });
-  await page.addInitScript(act, LIMIT_MS);
-  await page.goto(address, { waitUntil: 'commit' });
-  // Playwright's own helpers would take time on the slowed thread.
-  const { result, exceptionDetails } = await session.send('Runtime.evaluate', {
-    expression: 'benchVisit.then((moments) => ({ ...moments, origin: performance.timeOrigin }))',
-    awaitPromise: true,
-    returnByValue: true,
-  });
-  await context.close();
-  if (exceptionDetails) throw new Error(exceptionDetails.exception?.description ?? exceptionDetails.text);
-  return result.value;
+  const tab = await openPlainTab(chrome);
+  try {
+    await tab.send('Emulation.setCPUThrottlingRate', { rate: slowdown });
+    await tab.send('Page.enable');
+    await tab.send('Page.addScriptToEvaluateOnNewDocument', { source: `(${act})(${LIMIT_MS})` });
+    await tab.send('Page.navigate', { url: address });
+    return await tab.evaluate('benchVisit.then((moments) => ({ ...moments, origin: performance.timeOrigin }))');
+  } finally {
+    await tab.close();
+  }
 }
 
 /** Runs in the page before any of its scripts. */
