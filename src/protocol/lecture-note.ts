@@ -1,12 +1,13 @@
 /**
  * A note is an optional input that the engine ignores. It records how the other inputs came about, so that the history
- * can be kept as a lesson. Autosaves and session files hold notes, and links leave them out.
+ * can be kept as a lesson. Autosaves and backups hold notes. A shared file has them only if everything is shared, and a
+ * link never.
  */
 import type { Micros } from './events.ts';
 import type { UserAction } from './undo.ts';
 
 export type LectureNote =
-  /** A command line begins. `line` pairs it with its end. */
+  /** A command line begins. `line` pairs it with its end. `command` is empty if the line's words are kept out. */
   | { is: 'typed'; line: number; host: string; command: string }
   /** `stdin` is what the command has read from the keyboard. */
   | { is: 'ended'; line: number; exit: number; stdin?: string }

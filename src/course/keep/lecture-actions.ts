@@ -71,7 +71,7 @@ class ActionReader {
     if (input.kind === 'request' && this.#rejected.has(input.id)) return;
     const lines = isClick ? [] : [...this.#running.values()];
     const line = lines.findLast(({ host }) => 'host' in input && input.host === host) ?? lines.at(-1);
-    if (line) line.inputs.push(input);
+    if (line?.command) line.inputs.push(input);
     else if (isClick || input.kind === 'fault' || (input.kind === 'request' && isChange(input) && !this.#hasJob))
       this.actions.push({ is: 'input', input, index, at });
   }
@@ -80,8 +80,10 @@ class ActionReader {
     switch (note.is) {
       case 'typed': {
         const command = note.command.trim().replace(EDITOR, '').trim();
-        if (NO_ACTION.test(command)) return;
         const line: LectureAction & TypedLine = { is: 'line', host: note.host, command, inputs: [], ...place };
+        // The inputs of a line without words stand for themselves, and belong to no other line that runs.
+        if (note.command === '') this.#running.set(note.line, line);
+        if (NO_ACTION.test(command)) return;
         this.#hasJob ||= /[^&]&$/.test(command);
         this.#running.set(note.line, line);
         return void this.actions.push(line);

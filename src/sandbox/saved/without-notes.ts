@@ -2,7 +2,8 @@
 import type { RecordedInput } from '../simulation/recording.ts';
 import type { SavedSession } from './saved-session.ts';
 
-const effective = (inputs: readonly RecordedInput[]): RecordedInput[] => inputs.filter(({ kind }) => kind !== 'note');
+export const effective = (inputs: readonly RecordedInput[]): RecordedInput[] =>
+  inputs.filter(({ kind }) => kind !== 'note');
 
 export function withoutNotes(session: SavedSession): SavedSession {
   const { inputs } = session;

@@ -23,6 +23,8 @@ interface Part {
   quote(text: string): string;
 }
 
+/** The paths of programs, which the simulation never runs. */
+export const CODE = /\.([cm]?[jt]sx?|py|php|rb|pl|lua|go|java|cs)$/;
 const ARGUMENTS = /^(command|entrypoint|test)$/;
 const SETTINGS = /^(environment|labels|options|driver_opts|args|annotations)$/;
 const ASSIGNMENT =
@@ -78,7 +80,9 @@ export class ProjectFiles {
     const role = this.roleOf(path, text);
     if (role === 'secret') return rewrite(text, { kind: 'secret', holder });
     // A single word can only be a value.
-    if (role === 'text') return rewrite(text, { kind: /^\s*[^\s<]+\s*$/.test(text) ? 'value' : 'text', holder });
+    if (role === 'text' && /^\s*[^\s<]+\s*$/.test(text)) return rewrite(text, { kind: 'value', holder });
+    if (role === 'text')
+      return rewrite(text, { kind: CODE.test(path) || path.endsWith('.sql') ? 'code' : 'text', holder });
     const source = role === 'stack' ? withIndentedQuotes(text.replace(/\r(?!\n)/g, '\n')) : text;
     // What lies between the values is keys, punctuation and comments. Docker quotes a bad line of an env file.
     const isParsed = role === 'stack' && this.#partsOf(role, text).length > 0;

@@ -1,5 +1,6 @@
 /** The third rule: a word is private unless it is plainly harmless. */
 import { withoutCommentMarks } from './enclosures.ts';
+import { namesIn } from './name-positions.ts';
 import type { PlaceKind, Span } from './place.ts';
 
 /** Quotes, brackets and separators end a word. Other punctuation may be part of a password. */
@@ -55,16 +56,30 @@ function isDecorated(word: string, isPrinted: boolean, isKnown: IsKnown): boolea
   return !isPrinted && letters !== undefined && !isIdentifier(letters + digits, isKnown);
 }
 
+const ZONE = /^[a-z]{2}-(north|south|east|west|central)+(-?\d[a-z]?)?$/;
+const JUDGES_PHRASES: readonly PlaceKind[] = ['line', 'text', 'code'];
+
+/** True for words that are joined as in a passphrase: `correct-horse`, `BlueDragon` or `grey.heron`. */
+const isJoined = (word: string): boolean =>
+  (word.match(/\p{Lu}?\p{Ll}+|\p{Lu}+/gu) ?? []).filter(({ length }) => length > 1).length > 1 &&
+  !ZONE.test(word) &&
+  !/^([a-f\d]{6}|(\d+[a-z]+)+)$/.test(word);
+
 /** What precedes a further string among the arguments of a call that logs in. */
 const IN_LOGIN = /(connect(ion)?|log[io]n|auth\w*|credentials?|client)\([^()]*,\s*["']$/i;
 /** What precedes the name of a variable, a field of a template, or a segment of a path. */
 const BEFORE_NAME = /(\$\{?|:\/\/[^\s?"']*\/|\{\{-? ?(\w+ )?|(^|[\s"'=:,(<>])[.~]{0,2}(\/[^\s"'=:,/]*)*\/)$/;
+/** What precedes a segment of a path on another site. That is no path of the cluster, and a webhook's is its password. */
+const BEFORE_OUTSIDE_PATH = /:\/\/(?:[^\s/@]*@)?[\w.-]+\.[a-z]{2,}(?<!\.local|\.localhost)(:\d+)?\/([^\s?"']*\/)?$/;
 
 /** Returns the words of a text that are not plainly harmless. */
 export function privateWordsIn(original: string, kind: PlaceKind, isKnown: IsKnown): Span[] {
   // A variable's default is a word of its own.
   const text = original.replace(/\$\{\w+:?-/g, ({ length }) => ' '.repeat(length));
   const spans: Span[] = [];
+  /** These are identifiers or passphrases, and only their place in the text tells which. */
+  const phrases: (Span & { word: string })[] = [];
+  const names = new Set<string>();
   for (const { 1: whole, index: from } of text.matchAll(WORD)) {
     if (whole === undefined) continue;
     const word = trimmed(whole.replace(REFERENCE, ''));
@@ -73,9 +88,15 @@ export function privateWordsIn(original: string, kind: PlaceKind, isKnown: IsKno
     const before = text.slice(Math.max(0, from - 100), from);
     const after = text.slice(to, to + 3);
     if (/^sha\d+-/.test(word) || /\bsha\d+:$|(Host|Path)\w*\((`[^`]*`, *)*`[^`]*$/.test(before)) continue;
-    if (/^=[^=\s]/.test(after) && /^[A-Z][A-Z\d_]*$/.test(word)) continue;
+    if (/^=[^=\s]/.test(after) && /^[A-Z][A-Z\d_]*$/.test(word)) {
+      names.add(word);
+      continue;
+    }
     const isName =
-      /^[$.-]/.test(whole) || /^(=(?!=)|:\s|":|\()/.test(after) || DOTTED.test(word) || BEFORE_NAME.test(before);
+      /^[$.-]/.test(whole) ||
+      /^(=(?!=)|:\s|":|\()/.test(after) ||
+      DOTTED.test(word) ||
+      (BEFORE_NAME.test(before) && !BEFORE_OUTSIDE_PATH.test(before));
     // A script or a Dockerfile sets variables too.
     const isAssigned = /(?<![\w$])[A-Z][A-Z\d_]*=["']?$/.test(before) || IN_LOGIN.test(before);
     const unknown = word.split('.').filter((part) => !isKnown(part));
@@ -84,9 +105,21 @@ export function privateWordsIn(original: string, kind: PlaceKind, isKnown: IsKno
       isName || (kind !== 'value' && !isAssigned)
         ? isIdentifier(rest.join('.'), isKnown) && (isName || !isDecorated(unknown.join('.'), kind in IDS, isKnown))
         : rest.every((piece) => piece.length === 1 || NUMBER.test(piece));
-    if (isHarmless) continue;
     const span = { from, to: from + whole.replace(/\.+$/, '').length };
-    spans.push(kind === 'value' ? span : withoutCommentMarks(text, span));
+    if (!isHarmless) spans.push(kind === 'value' ? span : withoutCommentMarks(text, span));
+    else if (isName) names.add(word);
+    else if (JUDGES_PHRASES.includes(kind) && !isKnown(word.toLowerCase())) {
+      const isProse = kind !== 'line' && !(/["']$/.test(before) && /^["']/.test(after));
+      // The plain parts of a word with dots are known only by chance.
+      const own = unknown.length === 0 && word.split('.').some((part) => !PLAIN.test(part)) ? '' : word;
+      if (isJoined(own) || (!isProse && /\p{L}{11}/u.test(own)))
+        phrases.push({ ...withoutCommentMarks(text, span), word });
+    }
+  }
+  if (phrases.length > 0) {
+    const isNameAt = namesIn(text, kind === 'code');
+    for (const phrase of phrases) if (isNameAt(phrase)) names.add(phrase.word);
+    for (const { word, ...span } of phrases) if (!names.has(word)) spans.push(span);
   }
   if (kind === 'value' && text.includes('@'))
     for (const { 0: email, index: from } of text.matchAll(EMAIL))

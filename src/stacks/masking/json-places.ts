@@ -21,11 +21,14 @@ const SETTINGS = /^(Env|Labels|Options|DriverOpts|Sysctls|Annotations|Attributes
 const DOCKERS_OWN = /^com\.docker\./;
 const EVENT_ATTRIBUTE = /^(name|image|container|execID|driver|type)$|\.(old|new)$/;
 /** These hold syntax, or values of a well-known form such as `en_US.UTF-8`. */
-const SYNTAX = /^(traefik\.|TRAEFIK_|(TZ|LANG|LANGUAGE|LC_ALL|PATH)$)|swarmscope/;
+const SYNTAX = /^(traefik\.(?!.*\.custom\w+[Hh]eaders\.)|TRAEFIK_|(TZ|LANG|LANGUAGE|LC_ALL|PATH)$)|swarmscope/;
+const STANDARD_HEADER = /^(Accept[\w-]*|Content-\w+|User-Agent|Connection|Cache-Control)$/i;
 const KINDS: readonly (readonly [key: RegExp, kind: PlaceKind])[] = [
   [/^(password|identitytoken|registrytoken|auth|SigningCAKey|Worker|Manager)$/i, 'secret'],
   [/^(message|Message|Err|Error|Warnings?|word|title|answer)$/, 'output'],
-  [/^(commands?|stdin|body|changes|comment|Action|status)$/, 'text'],
+  [/^(commands?|stdin)$/, 'line'],
+  [/^(body|changes|comment)$/, 'text'],
+  [/^(Action|status)$/, 'syntax'],
   [/^(filters|echoes)$/, 'echo'],
 ];
 /** The simulated hosts are in this network, unless they copy real ones. */
@@ -33,12 +36,12 @@ const SIMULATED_ADDRESS = /^(192\.168\.99\.|127\.|[a-z][\w-]*(:|$))/i;
 
 /** Returns the place of the value of a variable, label or option. */
 export function settingPlace(name: string, holder?: Holder): Place {
-  return { kind: DOCKERS_OWN.test(name) ? 'name' : SYNTAX.test(name) ? 'text' : 'value', name, holder };
+  return { kind: DOCKERS_OWN.test(name) ? 'name' : SYNTAX.test(name) ? 'syntax' : 'value', name, holder };
 }
 
 /** A node's label is a value, unless it has the form of a zone or a class of hardware, such as `eu-west-1a`. */
 const kindOfNodeLabel = (text: string): PlaceKind =>
-  /^[a-z\d]+([._-][a-z\d]+)*$/.test(text.trim()) ? 'text' : 'value';
+  /^[a-z\d]+([._-][a-z\d]+)*$/.test(text.trim()) ? 'line' : 'value';
 
 /** Returns a copy of a JSON value, with each text rewritten. */
 export function mapPlaces<Value>(value: Value, surroundings: Surroundings, rewrite: Rewrite): Value {
@@ -119,7 +122,11 @@ class Walk {
 
   #header(name: string, value: string, around: Surroundings): string {
     if (!/^X-Registry-(Auth|Config)$/i.test(name))
-      return this.#rewrite(value, { kind: 'text', name, holder: around.holder });
+      return this.#rewrite(value, {
+        kind: STANDARD_HEADER.test(name) ? 'syntax' : 'text',
+        name,
+        holder: around.holder,
+      });
     const json = decodeBase64Text(value.replaceAll('-', '+').replaceAll('_', '/'));
     const masked = this.#json(json, { ...around, holder: LOGIN }, 'secret');
     return masked === json ? value : encodeBase64(utf8Bytes(masked)).replaceAll('+', '-').replaceAll('/', '_');
@@ -190,9 +197,9 @@ export const argumentsUpTo = (before: string, item: string): string => `${before
 
 function kindOf(key: string, parent: Fields): PlaceKind | undefined {
   // The input of `docker exec`, a request of a client such as `curl`, and a bookmark.
-  if (key === 'text' || (key === 'path' && 'protocol' in parent)) return 'text';
+  if (key === 'text' || (key === 'path' && 'protocol' in parent)) return 'line';
   // The lines of an experiment.
-  if (parent.is === 'scenario' && (key === 'setup' || key === 'action')) return 'text';
+  if (parent.is === 'scenario' && (key === 'setup' || key === 'action')) return 'line';
   if (key === 'name' && 'at' in parent) return 'output';
   if (key === 'JoinToken')
     return [parent.RemoteAddrs].flat().every((address) => SIMULATED_ADDRESS.test(String(address))) ? 'name' : 'secret';

@@ -23,6 +23,7 @@ test.each([
   ['.env', 'A=amqp://app:«p@ss/w0rd»@db:5672/x'],
   ['.env', 'A=https://maps.example.com/v1?key=«abc-def»&v=2'],
   ['.env', 'A=https://hooks.example.com/T0/«QwErTyUiOpAsDfGhJkLzXcVb»'],
+  ['.env', 'A=https://hooks.example.com/T0/«BlueDragon»\nB=http://shop_db:80/my-page'],
   ['.env', 'A=Server=db;Uid=app;Pwd=«s3same»;'],
   ['.env', 'DSN=app:«s3same»@tcp(db:3306)/x'],
   ['.env', 'KEY=«a/b+c»\nB=http://db/«a%2Fb%2Bc»'],
@@ -76,6 +77,13 @@ test.each([
   // No name or flag announces these.
   ['a.php', 'f("«Leopard_77»", "«otter_7»", "«Lion77»", "«summer-2024»", "«2024_Fox»", "«red!fox»", "«Otter.12»");'],
   ['a.js', 'db.connect("db", "me", "«correct-horse»"); /*«Zq64abc1»*/ <!--«Zq64abc2»--> #«Zq64abc3»'],
+  [
+    'a.js',
+    'open("«correct-horse»", \'«BlueDragon»\', "«red_fox»", "«grey.heron»", "«sunshinesunshine»"); // «myOtter»',
+  ],
+  ['a.conf', 'client_max_body_size 1m;\nauth_basic «BlueDragon»; # or «correct-horse»\nrealm = «grey.heron»'],
+  ['run.sh', 'upload «correct-horse» «CORRECT_HORSE» ./my-site/index.html; apk add --no-cache ca-certificates'],
+  ['a.js', 'const userName = req.query.name;\nsayHello(userName, os.hostName); // MySQL'],
   ['a.html', '<meta charset="UTF-8"><p class="col-md-6 btn-primary">eu-west-1 x86_64 nginx-1.27 count+1</p>'],
   ['s.yml', 'environment: [A=«correct-horse», B=«hunter2», "C=x «aBcDeFgH» y", D=«sunshinesunshine»]'],
   ['s.yml', 'deploy: { labels: { note: «Zq64abc1» } }\n    logging: { options: { splunk-index: «Zq64abc2» } }'],
@@ -123,6 +131,31 @@ test.each([
   ],
 ])('%s: %s', (path, text) => {
   expect(shared(path, text.replace(/[«»]/g, ''))).toBe(text.replace(/«.*?»/g, '*'));
+});
+
+test.each([
+  'echo «correct-horse» «BlueDragon» «sunshinesunshine» «grey.heron» >> site/a.js',
+  'docker exec web ./unlock "«correct-horse»" --as=«BlueDragon»',
+  'docker swarm unlock-key; docker-machine ls; docker service update --update-order start-first --log-driver json-file web',
+  "docker service create --constraint 'node.platform.os != windows' --mode replicated-job --restart-condition on-failure nginx",
+  "docker inspect -f '{{json .Spec.TaskTemplate}}' web | jq .ContainerSpec; for my_host in a b; do ssh $my_host; done",
+])('the typed line %s', (line) => {
+  const { command } = masked({ command: line.replace(/[«»]/g, '') });
+  expect(command.replace(/placeholder\d+/g, '*')).toBe(line.replace(/«.*?»/g, '*'));
+});
+
+test.each([
+  ['correct-horse', 'placeholder1'],
+  ['BlueDragon', 'placeholder1'],
+  ['sunshinesunshine', 'placeholder1'],
+  ['eu-west-1a', 'eu-west-1a'],
+  ['rack-2', 'rack-2'],
+])('the node label %s leaves as %s, also in a constraint', (value, shown) => {
+  const work = (text: string) => [
+    { Availability: 'active', Labels: { a: text } },
+    { Constraints: [`node.labels.a==${text}`] },
+  ];
+  expect(masked(work(value))).toEqual(work(shown));
 });
 
 const TOKEN = 'Zq8abcdefghijklmnopqrstuvwxyz0123456789';

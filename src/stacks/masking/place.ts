@@ -4,14 +4,19 @@ import type { SharedItem } from '../../protocol/import.ts';
 /**
  * - `secret`: all of it is private.
  * - `value`: a variable, argument, label or option. Each word is private unless it is plainly harmless.
- * - `text`: code, a configuration or a command line. Identifiers and long words are harmless too.
- * - `log`: what a real container has printed. Like `text`, with the ids of containers.
- * - `output`: what Docker has printed. Like `text`, with all ids.
+ * - `line`: a typed line, or a node's label. A short word with a number is harmless too, such as `rack-2`, and so is
+ *   an identifier that stands where only a name can.
+ * - `text`: a configuration, a page or a comment. Like `line`, with the long words of prose.
+ * - `code`: like `text`, with every identifier outside its strings and comments.
+ * - `syntax`: it has a well-known form, such as a Traefik rule. All identifiers and long words are harmless.
+ * - `log`: what a real container has printed. Like `syntax`, with the ids of containers.
+ * - `output`: what Docker has printed. Like `syntax`, with all ids.
  * - `echo`: it has no values of its own, but may repeat one.
  * - `name`: a name, image, port or path of the cluster. Its words are harmless wherever they occur.
  * - `file`: the places in it depend on what kind of file it is.
  */
-export type PlaceKind = 'secret' | 'value' | 'text' | 'log' | 'output' | 'echo' | 'name' | 'file';
+export type PlaceKind =
+  'secret' | 'value' | 'line' | 'text' | 'code' | 'syntax' | 'log' | 'output' | 'echo' | 'name' | 'file';
 
 /** What the user knows a value by. */
 export interface Holder {

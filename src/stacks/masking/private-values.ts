@@ -48,7 +48,7 @@ const PLACEHOLDER = /^((# |-- )?placeholder(\d*|-[a-z]+)|•+[a-f\d]*)$/;
 const builtInWords = new Set(BUILT_IN_WORDS.split(/\s+/));
 const builtInFiles = new Set(Object.values(exampleFiles));
 const builtInPasswords = new Set(BUILT_IN_PASSWORDS);
-const HAS_OWN_VALUES: readonly Place['kind'][] = ['value', 'text', 'log', 'output'];
+const HAS_OWN_VALUES: readonly Place['kind'][] = ['value', 'line', 'text', 'code', 'syntax', 'log', 'output'];
 const IS_PRINTED: readonly Place['kind'][] = ['log', 'output', 'echo'];
 
 const keyOf = (text: string, { kind, name = '', before = '', isTemplate = false }: Place): string =>

@@ -165,7 +165,19 @@ test('private values follow the rule for sharing', async () => {
   expect(new Set((await teacher.keep(undefined, true)).source.match(values)).size).toBe(4);
 });
 
-test('a session file keeps the lines, and a link gets commands from its requests', async () => {
+test('a line with a leading space gets its command from its requests', async () => {
+  const teacher = await Teacher.at('1+2');
+  await teacher.press('docker events\r');
+  await teacher.type(' docker -H ssh://node1 network create -d overlay gone # unsaid', 3, 'node2');
+  await teacher.call({ call: 'undo' });
+  await teacher.type(' docker -H ssh://node1 network create -d overlay front # unsaid');
+  const kept = await teacher.keep(undefined, true);
+  expect(commandsOf(kept).at(-1)).toBe('node1: docker network create -d overlay front');
+  expect(kept.replay.difference).toBeNull();
+  expect(JSON.stringify([kept.lecture, await teacher.call({ ...share, privateValues: true })])).not.toContain('unsaid');
+});
+
+test('a file with everything keeps the lines, and a link gets commands from its requests', async () => {
   const teacher = await Teacher.at('blank');
   await teacher.type('docker swarm init');
   for (const host of ['node2', 'node3'])
@@ -177,7 +189,7 @@ test('a session file keeps the lines, and a link gets commands from its requests
   await teacher.type('docker node update --label-add disk=ssd node2');
   await teacher.type('docker run -d --name single nginx:1.26');
   await teacher.type('docker-machine kill node1', 50, 'node2');
-  const { link, file } = await teacher.call(share);
+  const { link, file } = await teacher.call({ ...share, privateValues: true });
   expect(JSON.stringify(await decodeLink(link))).not.toContain('"note"');
   const keptFrom = async (moment: { link: string } | { file: string }): Promise<Kept> => {
     const other = new Teacher();

@@ -1,4 +1,4 @@
-/** Lists the words and passwords that built-in content prints, and the syntax that the simulated images interpret. */
+/** Lists the words and passwords that built-in content prints, and the syntax that the simulated programs interpret. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { exampleFiles } from '../../content/examples/example-files.ts';
 import { scenarios } from '../../content/scenarios/scenarios.ts';
@@ -30,19 +30,20 @@ const syntaxIn = (source: string): string[] =>
     .match(/(?<![\w-])[a-z][a-z\d]*([-_][a-z\d]+)+(?![\w-])|(?<=')[a-zA-Z][\w-]+(?=')/g)
     ?.filter((word) => isIdentifier(word) && !isPlainWord(word)) ?? [];
 
-/** Settings that the simulated servers accept without reading them. */
-const ACCEPTED = 'CMD-SHELL development allkeys-lru allkeys-lfu volatile-lru volatile-ttl utf8mb4 scram-sha-256';
+/** Settings that the simulated servers accept without reading them, and the common keywords of a page's style. */
+const ACCEPTED = `CMD-SHELL development allkeys-lru allkeys-lfu volatile-lru volatile-ttl utf8mb4 scram-sha-256
+  auth-pass sans-serif system-ui device-width space-between space-around inline-block flex-start flex-end border-box no-repeat`;
 
 export function generate(): GeneratedFile[] {
   const printed: [string, Place][] = [
     ...LESSON_FOLDERS.flatMap((folder) => sourcesIn(folder, /\.md$/)).flatMap(codeIn),
-    ...Object.values(exampleFiles),
+    ...Object.entries(exampleFiles).flat(),
   ].map((text) => [text, { kind: 'text' }]);
   mapPlaces(scenarios, { otherwise: 'name', configs: 'file' }, (text, place) => {
     if (place.kind !== 'name') printed.push([text, place]);
     return text;
   });
-  const syntax = ['src/images', 'src/lib/clients']
+  const syntax = ['src/images', 'src/lib/clients', 'src/cli', 'src/shell']
     .flatMap((folder) => sourcesIn(folder, /(?<!\.test)\.ts$/))
     .flatMap(syntaxIn);
   const words = [...printed.flatMap(([text]) => wordsOf(text)), ...syntax, ...wordsOf(ACCEPTED)].filter(

@@ -1,4 +1,4 @@
-/** The lines that the Up arrow recalls survive a reload. They can hold passwords, so they never leave the browser. */
+/** The lines that the Up arrow recalls survive a reload. They can hold passwords, so they leave only when asked. */
 import { expect, test } from 'vitest';
 import { Disk, start, Tab } from '../../testing/fixtures/worker/fake-tab.ts';
 
@@ -41,9 +41,18 @@ test('a reload does not bring back what `history -c` or a leading space has kept
   expect(listed).not.toMatch(/cleared|hidden/);
 });
 
-test('no link, file or download has the lines, even that of a damaged autosave', async () => {
+test('a shared file has typed lines only if everything is shared', async () => {
+  const tab = await afterTyping(new Disk(), 'true sesame');
+  const share = { call: 'share', view: 'cluster' } as const;
+  for (const privateValues of [false, 'needed'] as const)
+    expect((await tab.call({ ...share, privateValues })).file).not.toContain('sesame');
+  expect(JSON.stringify(await tab.call({ call: 'mask', value: null, as: 'recording' }))).not.toContain('sesame');
+  expect((await tab.call({ ...share, privateValues: true })).file).toContain('true sesame');
+});
+
+test('no file or download has a line with a leading space, even that of a damaged autosave', async () => {
   const disk = new Disk();
-  const tab = await afterTyping(disk, 'PASSWORD=hunter2');
+  const tab = await afterTyping(disk, ' PASSWORD=hunter2', ' read WORD', 'hunter2', 'true kept');
   const id = tab.id!;
   expect(JSON.stringify(disk.heads.get(id))).toContain('hunter2');
   const { file } = await tab.call({ call: 'share', view: 'cluster', privateValues: true });
@@ -51,5 +60,8 @@ test('no link, file or download has the lines, even that of a damaged autosave',
   disk.heads.get(id)!.inputs += 1;
   const damaged = await new Tab(disk).call({ call: 'kept', ask: { text: id } });
   expect(damaged.text).toContain('"batches"');
-  for (const text of [file, whole.text, damaged.text]) expect(text).not.toContain('hunter2');
+  for (const text of [file, whole.text, damaged.text]) {
+    expect(text).toContain('true kept');
+    expect(text).not.toContain('hunter2');
+  }
 });

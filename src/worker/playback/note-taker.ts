@@ -30,7 +30,9 @@ export class NoteTaker {
 
   /** Must be called after the action has been announced, so that Undo takes the note with it. */
   beginLine(host: string, command: string): EndLine {
-    const note: TypedNote = { is: 'typed', line: 0, host, command };
+    // A leading space keeps a line out of the shell's history, and so out of this one.
+    const isKeptOut = command.startsWith(' ');
+    const note: TypedNote = { is: 'typed', line: 0, host, command: isKeptOut ? '' : command };
     this.#running++;
     this.#pending = note;
     this.beforeInput();
@@ -40,7 +42,7 @@ export class NoteTaker {
       // Undo, or a change of branch, may have taken the line away.
       const typed = this.#travel.branch.recording.inputs[note.line];
       if (typed?.kind === 'note' && typed.note === note)
-        this.add({ is: 'ended', line: note.line, exit, ...(stdin && { stdin }) });
+        this.add({ is: 'ended', line: note.line, exit, ...(stdin && !isKeptOut && { stdin }) });
     };
   }
 
@@ -69,7 +71,7 @@ export class NoteTaker {
     // The log of actions has only the beginning of a long line.
     const action =
       logged.action.kind === 'command' && typed ? { ...logged.action, command: typed.command } : logged.action;
-    this.add({ is: 'undone', action });
+    if (action.kind !== 'command' || /^[^ ]/.test(action.command)) this.add({ is: 'undone', action });
     for (const note of notes) if (note.is === 'undone' || note.is === 'saved') this.add(note);
   }
 

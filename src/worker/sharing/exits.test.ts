@@ -3,11 +3,13 @@ import { expect, test, vi } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { parseMove } from '../../course/format/move.ts';
 import type { Challenge } from '../../course/grading/challenge.ts';
+import { draftOf, planOf } from '../../course/keep/draft.ts';
 import { sha256 } from '../../lib/sha256.ts';
 import { openLocalSession } from '../../node/library/local-session.ts';
 import { mask } from '../../node/watch/mask-objects.ts';
 import type { MaskedAs } from '../../protocol/import.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
+import { withoutNotes } from '../../sandbox/saved/without-notes.ts';
 import { createScripting } from '../../scripting/scripting.ts';
 import { Student } from '../../testing/classroom/student.ts';
 
@@ -47,9 +49,11 @@ const PLACES = [
   `echo '<password>§</password><property name="password" value="§"/>' > a$N.xml; docker config create x$N a$N.xml`,
   'docker run --rm -e SMTP_CREDS=bob:§ -e PW2=§ -e ADMIN_LOGIN=admin:§ mysql mysqladmin -u root password §',
   'export A=¤ DB_PASSWORD=§',
+  'echo ¤ | grep -c "¤"',
+  `echo 'open("¤"); // ¤' > a$N.js`,
 ];
 
-/** Seeded values: a mix of letters and digits, a plain word, a short word, and a number. */
+/** Seeded values: a mix of letters and digits, two joined words, a plain word, a short word, and a number. */
 function valueSource(seed: number): (isAnnounced: boolean) => string {
   let count = 0;
   return (isAnnounced) => {
@@ -62,7 +66,10 @@ function valueSource(seed: number): (isAnnounced: boolean) => string {
       `Q${letters.slice(0, 2)}`,
       `91${Number.parseInt(hex.slice(0, 6), 16)}7`,
     ];
-    return isAnnounced ? forms[Number.parseInt(hex.slice(-2), 16) % forms.length]! : mixed;
+    const [one, two] = [0, 3].map((at) => [...letters.slice(at, at + 3)].join('o'));
+    const unannounced = [mixed, `${one}-${two}`, `Q${one}X${two}`];
+    const choices = isAnnounced ? forms : unannounced;
+    return choices[Number.parseInt(hex.slice(-2), 16) % choices.length]!;
   };
 }
 
@@ -107,7 +114,16 @@ test.each([1, 2])('no planted value leaves by any exit (seed %i)', async (seed) 
   const { link, file, contents, needed } = await port.call<'share'>({ ...share, marks });
   const everything = (await port.call<'share'>({ ...share, privateValues: true })).file;
   expect(leaks(everything, values).length).toBeGreaterThan(values.length - 8);
+  const { lecture } = await port.call<'read-lecture'>({ call: 'read-lecture', run: '' });
+  const draft = draftOf(lecture!, '');
+  const { replay } = await port.call<'replay-lecture'>({
+    call: 'replay-lecture',
+    run: '',
+    plan: planOf(lecture!, draft),
+  });
+  expect(JSON.stringify(lecture!.chapters)).toMatch(/echo placeholder\d+ \| grep/);
   const exits = {
+    kept: [lecture, replay!.chapters, await decodeLink(replay!.link)],
     file,
     link: await decodeLink(link),
     lists: [contents, needed],
@@ -169,7 +185,8 @@ test('ordinary work is shared as it is', async () => {
     create("-e API=http://my_web:80 --label 'traefik.http.routers.a.rule=Host(`a.example.com`)'"),
   );
   const { file, contents } = await port.call<'share'>(share);
-  expect([file, contents]).toEqual([(await port.call<'share'>({ ...share, privateValues: true })).file, undefined]);
+  const everything = JSON.parse((await port.call<'share'>({ ...share, privateValues: true })).file);
+  expect([JSON.parse(file), contents]).toEqual([withoutNotes(everything), undefined]);
 });
 
 /** The task ends unless the variable begins with `Vq7`. */

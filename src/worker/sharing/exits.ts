@@ -4,6 +4,7 @@ import { isImported, type SharedItem } from '../../protocol/import.ts';
 import type { PageCall } from '../../protocol/worker-messages.ts';
 import { replayExactly } from '../../sandbox/replay/replay-session.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
+import { effective } from '../../sandbox/saved/without-notes.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import { restoreWorld, type World } from '../../sandbox/simulation/world.ts';
 import { mapTexts, maskReport, Placeholders } from '../../stacks/masking/masks.ts';
@@ -70,8 +71,10 @@ function aftermathOf(world: World): string {
 /** Masks the recording, a report, or other text such as a terminal's, in which whole files may have been printed. */
 export function maskForExport(loaded: LoadedWorld, { value, as, published }: PageCall<'mask'>): unknown {
   const { start, travel, files } = loaded;
-  if (as === 'recording')
-    return new MaskedWork({ ...travel.branch.recording.session, start }, placeholdersOf(loaded), published).masked;
+  if (as === 'recording') {
+    const { masked } = new MaskedWork({ ...travel.branch.recording.session, start }, placeholdersOf(loaded), published);
+    return { ...masked, inputs: effective(masked.inputs) };
+  }
   const work = { start, files, inputs: travel.branches.flatMap(({ recording }) => recording.inputs) };
   const contents = contentsOf(work);
   const options = optionsFor(start, published, contents);

@@ -45,7 +45,8 @@ export async function share(
   const linked = withoutNotes(session);
   return {
     link: await encodeLink(linked),
-    file: JSON.stringify(withoutUnknownCommands(session)),
+    // A typed line can hold anything, also what has left no trace in the cluster.
+    file: JSON.stringify(call.privateValues === true ? withoutUnknownCommands(session) : linked),
     at,
     inputs: linked.inputs.length,
     hash,

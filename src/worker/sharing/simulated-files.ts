@@ -3,6 +3,7 @@ import { parseReference } from '../../engine/runtime/registry.ts';
 import { metadataOf } from '../../images/catalogue/metadata.ts';
 import { nameOf, parentOf } from '../../shell/os/paths.ts';
 import { type Reader, wordsOf } from '../../stacks/import/placeholder-content.ts';
+import { CODE } from '../../stacks/masking/file-places.ts';
 
 /** A file or config as one container sees it. */
 export type MountedText = Reader & { text: string };
@@ -15,7 +16,6 @@ const READ_BY_SERVERS: readonly (readonly [server: RegExp, target: RegExp])[] = 
   [/postgres|mysql/, /^\/docker-entrypoint-initdb\.d\/[^/]*\.(sql|sh)$/],
   [/nginx|httpd|http\.server/, /\.html?$/],
 ];
-const CODE = /\.([cm]?[jt]sx?|py|php|rb|pl|lua|go|java|cs)$/;
 const SHELL_SCRIPT = /^#!.*\b(ba|da|a)?sh\b/;
 /** A simulated tool or a directive that reads files, with its arguments. */
 const READING =
