@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { generateMessageId } from '@lingui/message-utils/generateMessageId';
 import { expect, test } from 'vitest';
+import { htmlTexts } from '../html-texts.ts';
 import { compileMessages } from './compile.ts';
 import * as english from './english.ts';
-import { htmlTexts } from './html-texts.ts';
 import { i18n } from './i18n.ts';
 import { HTML_TEXT } from './plugin.ts';
 

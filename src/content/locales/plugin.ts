@@ -7,7 +7,7 @@ import type { Plugin } from 'vite';
 import { readTranslations } from './catalog.ts';
 import { catalogFileOf, readDocument } from './documents.ts';
 
-/** The title, description and no-script notice of `index.html`; `html-texts.ts` lists them for extraction. */
+/** The title, description and no-script notice of `index.html`; `../html-texts.ts` lists them for extraction. */
 export const HTML_TEXT = /(?<=<title>|name="description"\s+content="|<noscript>)[^<"]+/g;
 
 const digest = (text: string): string => createHash('sha256').update(text).digest('hex');

@@ -1,4 +1,7 @@
-/** The texts of `index.html`, listed so that they are extracted. The build translates the HTML by looking them up. */
+/**
+ * The texts of `index.html`, listed so that they are extracted. The build translates the HTML by looking them up.
+ * Lingui extracts nothing from `locales`, the folder of its catalogues.
+ */
 import { t } from '@lingui/core/macro';
 
 export const htmlTexts: readonly string[] = [
