@@ -1,5 +1,7 @@
 /** Writes the docker command that has the effect of a recorded Engine API request. Its texts are untrusted, and quoted. */
 import type * as api from '../../docker/engine-api.ts';
+import { FIELD_GROUPS, fieldsOf } from '../../docker/service-fields.ts';
+import { deepEqual } from '../../lib/deep-equal.ts';
 import type { ApiRequest } from '../../protocol/api.ts';
 import type { DirectoryEntry } from '../../protocol/replay.ts';
 import {
@@ -128,14 +130,28 @@ const LISTS: Readonly<Record<string, RegExp>> = {
   '--env': /^([^=]*)/,
   '--label': /^([^=]*)/,
   '--container-label': /^([^=]*)/,
-  '--constraint': /^(.*)$/s,
+  '--sysctl': /^([^=]*)/,
+  '--ulimit': /^([^=]*)/,
+  '--generic-resource': /^([^=]*)/,
+  '--host': /^(.*)$/s,
   '--placement-pref': /^(.*)$/s,
   '--publish': /target=(\d+)/,
-  '--mount': /target=([^,]*)/,
+  '--mount': /target=((?<="target=)[^"]*|[^,]*)/,
   '--network': /^(?:name=)?([^,]*)/,
   '--secret': /^(?:source=)?([^,]*)/,
   '--config': /^(?:source=)?([^,]*)/,
+  ...Object.fromEntries(
+    FIELD_GROUPS.flatMap((group) =>
+      fieldsOf(group).flatMap(([, { flag, kind }]) => (kind === 'list' ? [[`--${flag}`, /^(.*)$/s]] : [])),
+    ),
+  ),
 };
+
+/** Flags that an update takes only together, each set with those that first empty it. */
+const SETS: readonly [pattern: RegExp, reset: readonly string[]][] = [
+  [/^--cap-/, ['--cap-add RESET', '--cap-drop RESET']],
+  [/^--log-/, []],
+];
 
 /** Turns two lists of flags for `create` into the flags of `update` that lead from one to the other. */
 function changedFlags(old: readonly string[], wanted: readonly string[]): string[] {
@@ -149,8 +165,13 @@ function changedFlags(old: readonly string[], wanted: readonly string[]): string
       const key = LISTS[name]?.exec(flag.slice(name.length + 1).replace(/^'(.*)'$/s, '$1'))?.[1];
       return key === undefined ? [] : `${name}-rm ${quoted(key)}`;
     });
+  const changedSets = SETS.filter(([pattern]) => {
+    const inSet = (flag: string): boolean => pattern.test(flag);
+    return !deepEqual(old.filter(inSet), wanted.filter(inSet));
+  });
+  const resets = changedSets.flatMap(([pattern, reset]) => (old.some((flag) => pattern.test(flag)) ? reset : []));
   const added = wanted
-    .filter((flag) => !old.includes(flag))
+    .filter((flag) => !old.includes(flag) || changedSets.some(([pattern]) => pattern.test(flag)))
     .map((flag) => (nameOf(flag) in LISTS ? flag.replace(' ', '-add ') : flag));
-  return [...removed, ...added];
+  return [...removed, ...resets, ...added];
 }

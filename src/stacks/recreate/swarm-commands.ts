@@ -56,6 +56,9 @@ export function wholeScript(swarm: SwarmObjects, title: string): string {
   const others = managers.filter((node) => node !== first);
   const workers = all.filter(({ Spec }) => Spec.Role !== 'manager');
   const manager = first?.name ?? 'MANAGER';
+  const withStdin = named(swarm.services, specName)
+    .flatMap(({ name, Spec }) => (Spec.TaskTemplate.ContainerSpec?.OpenStdin ? name : []))
+    .join(', ');
   const joins = (nodes: typeof all, role: string): string[] => {
     const hosts = nodes.map(({ name }) => name).join(', ');
     const tokenCommand = `docker swarm join-token -q ${role}`;
@@ -75,6 +78,7 @@ export function wholeScript(swarm: SwarmObjects, title: string): string {
     ...(swarm.secrets.length > 0
       ? [`# ${t`Docker does not reveal secrets. Replace the placeholder values below.`}`]
       : []),
+    ...(withStdin ? [`# ${t`No flag sets stdin_open, so it is left out for ${withStdin}.`}`] : []),
     ...objectCommands(swarm),
     '',
   ].join('\n');
@@ -110,7 +114,13 @@ function fieldFlags<Group extends FieldGroup>(group: Group, json: FieldGroups[Gr
 }
 
 const pairs = (labels: api.Labels | undefined): string[] => Object.entries(labels ?? {}).map((pair) => pair.join('='));
-const fields = (...parts: Value[]): string => parts.filter(Boolean).join(',');
+const option = (key: string, value: Value): Value => value && `${key}=${value}`;
+
+/** Writes the long form of a flag's value, which the client reads as a line of CSV. */
+function fields(...parts: Value[]): string {
+  const texts = parts.filter(Boolean).map(String);
+  return texts.map((text) => (/[,"\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text)).join(',');
+}
 
 function nodeCommands(name: string, { Labels, Availability }: api.NodeSpec): string[] {
   const flags = [...flag('label-add', pairs(Labels)), ...flag('availability', Availability, 'active')];
@@ -143,7 +153,14 @@ export const imageOf = ({ TaskTemplate }: api.ServiceSpec): string =>
 
 /** Each item is one flag of `docker service create` with its value. */
 export function serviceFlags(spec: api.ServiceSpec, networks: readonly NamedNetwork[]): string[] {
-  const { ContainerSpec: container, Networks, Placement, Resources, RestartPolicy: restart } = spec.TaskTemplate;
+  const {
+    ContainerSpec: container,
+    Networks,
+    Placement,
+    Resources,
+    LogDriver,
+    RestartPolicy: restart,
+  } = spec.TaskTemplate;
   const attachments = Networks?.map((attached) => attachmentText(attached, networks));
   const spreads = Placement?.Preferences?.map(
     ({ Spread }) => Spread?.SpreadDescriptor && `spread=${Spread.SpreadDescriptor}`,
@@ -160,6 +177,9 @@ export function serviceFlags(spec: api.ServiceSpec, networks: readonly NamedNetw
     ...flag('placement-pref', spreads),
     ...fieldFlags('limits', Resources?.Limits),
     ...fieldFlags('reservations', Resources?.Reservations),
+    ...flag('generic-resource', Resources?.Reservations?.GenericResources?.map(resourceText)),
+    ...flag('log-driver', LogDriver?.Name),
+    ...flag('log-opt', pairs(LogDriver?.Options)),
     ...fieldFlags('restart', restart),
     ...fieldFlags('update', spec.UpdateConfig),
     ...fieldFlags('rollback', spec.RollbackConfig),
@@ -177,6 +197,12 @@ function modeFlags({ Global, GlobalJob, ReplicatedJob: job, Replicated }: api.Se
   ];
 }
 
+function resourceText(resource: api.GenericResource): string {
+  const { Kind, Value = 0 } =
+    'NamedResourceSpec' in resource ? resource.NamedResourceSpec : resource.DiscreteResourceSpec;
+  return `${Kind}=${Value}`;
+}
+
 function portText({ TargetPort = 80, PublishedPort, Protocol, PublishMode }: api.PortConfig): string {
   return fields(
     PublishedPort && `published=${PublishedPort}`,
@@ -186,10 +212,16 @@ function portText({ TargetPort = 80, PublishedPort, Protocol, PublishMode }: api
   );
 }
 
-function attachmentText({ Target, Aliases }: api.NetworkAttachmentConfig, networks: readonly NamedNetwork[]): Value {
+function attachmentText(
+  { Target, Aliases, DriverOpts }: api.NetworkAttachmentConfig,
+  networks: readonly NamedNetwork[],
+): Value {
   const name = networks.find(({ Id, Name }) => Id === Target || Name === Target)?.Name;
-  const aliases = fields(...(Aliases ?? []).map((alias) => alias && `alias=${alias}`));
-  return name && aliases ? `name=${name},${aliases}` : name;
+  const options = fields(
+    ...(Aliases ?? []).map((alias) => option('alias', alias)),
+    ...pairs(DriverOpts).map((pair) => `driver-opt=${pair}`),
+  );
+  return name && options ? `name=${name},${options}` : name;
 }
 
 function containerFlags(container: api.ContainerSpec): string[] {
@@ -200,6 +232,15 @@ function containerFlags(container: api.ContainerSpec): string[] {
     ...flag('env', container.Env),
     ...fieldFlags('container', container),
     ...fieldFlags('dns', container.DNSConfig),
+    ...flag('host', container.Hosts?.flatMap(hostTexts)),
+    ...flag('sysctl', pairs(container.Sysctls)),
+    ...flag(
+      'ulimit',
+      container.Ulimits?.map(({ Name, Soft, Hard }) => `${Name}=${Soft}:${Hard}`),
+    ),
+    ...flag('cap-add', container.CapabilityAdd),
+    ...flag('cap-drop', container.CapabilityDrop),
+    ...flag('credential-spec', credentialText(container.Privileges?.CredentialSpec ?? {})),
     // Compose and `--entrypoint` both set what runs first.
     ...flag('entrypoint', container.Command?.filter(Boolean).map(quoted).join(' ')),
     ...flag('mount', container.Mounts?.map(mountText)),
@@ -212,16 +253,49 @@ function containerFlags(container: api.ContainerSpec): string[] {
   ];
 }
 
-function mountText({ Type, Source = '', Target, ReadOnly }: api.Mount): string {
-  if (!Target || /[,"]/.test(Target + Source)) return '';
-  const type = Type === 'bind' || Type === 'tmpfs' ? Type : 'volume';
-  return fields(`type=${type}`, Source && `source=${Source}`, `target=${Target}`, ReadOnly && 'readonly');
+/** Turns a line of `/etc/hosts`, `address name...`, into `name:address` for each name. */
+function hostTexts(line: string): string[] {
+  const [address, ...names] = line.trim().split(/\s+/);
+  return names.map((name) => `${name}:${address}`);
+}
+
+function credentialText({ Config, File, Registry }: Partial<api.CredentialSpec>): Value {
+  return (Config && `config://${Config}`) || (File && `file://${File}`) || (Registry && `registry://${Registry}`);
+}
+
+function mountText(mount: api.Mount): string {
+  const { Type, Source, Target, BindOptions: bind, VolumeOptions: volume, TmpfsOptions: tmpfs } = mount;
+  return fields(
+    `type=${Type || 'volume'}`,
+    option('source', Source),
+    option('target', Target),
+    mount.ReadOnly && 'readonly',
+    option('consistency', mount.Consistency),
+    option('bind-propagation', bind?.Propagation),
+    bind?.NonRecursive && 'bind-recursive=disabled',
+    volume?.NoCopy && 'volume-nocopy',
+    option('volume-subpath', volume?.Subpath),
+    ...pairs(volume?.Labels).map((label) => `volume-label=${label}`),
+    option('volume-driver', volume?.DriverConfig?.Name),
+    ...pairs(volume?.DriverConfig?.Options).map((pair) => `volume-opt=${pair}`),
+    option('image-subpath', mount.ImageOptions?.Subpath),
+    option('tmpfs-size', tmpfs?.SizeBytes),
+    option('tmpfs-mode', tmpfs?.Mode?.toString(8)),
+  );
 }
 
 function fileText(reference: api.SecretReference | api.ConfigReference): string {
   const name = 'SecretName' in reference ? reference.SecretName : reference.ConfigName;
-  const target = reference.File?.Name;
-  return name && target && target !== name ? `source=${name},target=${target}` : name;
+  // A config without a file holds the credential spec, whose own flag attaches it.
+  if (!reference.File) return '';
+  const { Name: target, UID, GID, Mode } = reference.File;
+  const options = [
+    option('target', target !== name && target),
+    option('uid', UID !== '0' && UID),
+    option('gid', GID !== '0' && GID),
+    option('mode', typeof Mode === 'number' && Mode !== 0o444 && `0${Mode.toString(8)}`),
+  ];
+  return options.some(Boolean) ? fields(`source=${name}`, ...options) : name;
 }
 
 /** Formats nanoseconds as a Go duration. */

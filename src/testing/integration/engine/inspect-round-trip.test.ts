@@ -1,6 +1,7 @@
 // @module-tag medium
 /** The commands generated from `docker ... inspect` output recreate a swarm with the same specs. */
 import { expect, test } from 'vitest';
+import { requestCommand } from '../../../stacks/recreate/request-command.ts';
 import {
   fromBase64,
   objectCommands,
@@ -49,6 +50,11 @@ const commands = [
    --mount type=volume,source=v,target=/x --config source=conf,target=/c --secret key --health-cmd 'curl x' --health-interval 5s
    --label a=b --container-label c=d --hostname h --user u --stop-grace-period 3s --rollback-monitor 3s nginx:1.26 sleep 5`,
   'docker service create -d --name agent --mode global --endpoint-mode dnsrr --network back --restart-max-attempts 3 redis:7',
+  `docker service create -d --name tuned --sysctl net.core.somaxconn=99 --ulimit nofile=10:20 --host db:10.0.0.9 --host six:::1
+   --cap-add NET_ADMIN --cap-drop ALL --log-driver json-file --log-opt max-size=1m --generic-resource gpu=2 --credential-spec file://a.json
+   --network name=back,driver-opt=a=b --secret source=key,uid=5,gid=6,mode=0400 --mount type=tmpfs,target=/t,tmpfs-size=1m,tmpfs-mode=1770
+   --mount 'source=nfs,target=/n,volume-nocopy,volume-label=a=b,volume-driver=local,volume-opt=type=nfs,"volume-opt=o=addr=10.0.0.9,rw"'
+   --mount 'type=bind,source=/etc,"target=/a,b",bind-propagation=rslave,bind-recursive=disabled,consistency=cached' nginx:1.26`,
   'docker service create -d --name once --mode replicated-job --replicas 3 --max-concurrent 2 busybox:1.36 echo hi',
 ].map((command) => command.replace(/\n\s+/g, ' '));
 
@@ -74,6 +80,25 @@ test('the commands generated from inspect output recreate the swarm', async () =
     nodes.map(({ Description, Spec, Status, ManagerStatus }) => [Description.Hostname, Spec, Status, ManagerStatus]),
   ];
   expect(settingsOf(again)).toEqual(settingsOf(facts));
+});
+
+test('the command for an update leads to the same spec', async () => {
+  const world = new ShellWorld({ machines: 1, managers: 1 });
+  const specOf = async (name: string) => JSON.parse(await world.run('node1', `docker service inspect ${name}`))[0].Spec;
+  const flagsOf = (n: number) =>
+    `--sysctl s${n}=1 --ulimit ${n === 1 ? 'nofile' : 'nproc'}=5 --host h:10.0.0.${n} --group g${n} --dns 10.0.0.${n} ` +
+    `--generic-resource r${n}=1 --log-driver json-file --log-opt max-size=1m --log-opt max-file=${n}`;
+  await world.all('node1', `docker service create -d --name a ${flagsOf(1)} --cap-add KILL --cap-drop CHOWN nginx`);
+  await world.all('node1', `docker service create -d --name b ${flagsOf(2)} --cap-add CHOWN nginx`);
+  const [old, wanted] = [await specOf('a'), await specOf('b')];
+  const request = { method: 'POST', path: '/services/a/update', body: { ...wanted, Name: 'a' } };
+  await world.all('node1', requestCommand(request, { directory: [], specAt: () => old }));
+  expect((await specOf('a')).TaskTemplate).toEqual(wanted.TaskTemplate);
+});
+
+test('the script names the setting that no flag gives', () => {
+  const Spec = { Name: 'shell', Mode: {}, TaskTemplate: { ContainerSpec: { OpenStdin: true } } };
+  expect(wholeScript({ ...noObjects(), services: [{ Spec }] }, 'test')).toMatch(/^# .*stdin_open.* shell/m);
 });
 
 test('the script first sets up a swarm of real machines', async () => {
