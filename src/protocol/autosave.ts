@@ -64,9 +64,8 @@ export interface AutosaveSummary extends WorkTimes {
   student: string | null;
 }
 
-/** Earlier releases named the student only while an item of their assignment was running. */
 export function studentOf(view: SavedView | undefined): string | null {
-  const { isSettingUp, assigned, student = isSettingUp ? null : fieldsOf(assigned).student } = fieldsOf(view);
+  const { student } = fieldsOf(view);
   return typeof student === 'string' ? student : null;
 }
 

@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { readAssignment } from '../../../course/grading/assignment-file.ts';
-import { studentOf } from '../../../protocol/autosave.ts';
 import { homeworkProgress, readableItems } from '../../player/homework/homework-items.ts';
 import { receiveAssignment, useHomework } from '../../player/homework/homework-store.ts';
 import { savedWork } from '../../player/store/results.ts';
@@ -28,11 +27,3 @@ test('a progress file without the right answers continues its attempt', () => {
   const { results } = readProgressFile(sample('../saved-homework/progress.json').toString());
   expect(savedWork(results[id], lesson, 0)).toEqual({ 0: { answer: [1] } });
 });
-
-test.each([
-  [{ student: 'a' }, 'a'],
-  [{ student: null, assigned: { student: 'a' } }, null],
-  [{ assigned: { student: 'a' }, isSettingUp: false }, 'a'],
-  [{ assigned: { student: 'a' }, isSettingUp: true }, null],
-  [undefined, null],
-])('an autosave with the view %j belongs to %s', (view, student) => expect(studentOf(view)).toBe(student));

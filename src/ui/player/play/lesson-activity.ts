@@ -61,7 +61,7 @@ const reviewSchema = v.object({ branch: v.number(), wasPlaying: v.boolean() });
 
 /** Resumes a saved lesson. If it is gone, or is another student's or attempt's, its cluster stays for free play. */
 async function resume(view: SavedView, signal: AbortSignal): Promise<void> {
-  const { attempt, drift, history, histories, outcomes, shownStep, review, skipped } = view;
+  const { attempt, drift, histories, outcomes, shownStep, review, skipped } = view;
   const step = typeof view.step === 'number' ? view.step : 0;
   const item = view.assigned ? itemToResume(view.assigned) : undefined;
   const lesson = typeof view.lesson === 'string' ? lessonToResume(view.lesson, attempt, step) : item?.lesson;
@@ -74,8 +74,7 @@ async function resume(view: SavedView, signal: AbortSignal): Promise<void> {
   const position = {
     step,
     drift,
-    // Earlier releases saved a history only for the furthest step, and only while Raft messages were held.
-    histories: { [step]: history, ...fieldsOf(histories) },
+    histories: fieldsOf(histories),
     outcomes: fieldsOf(outcomes),
     shownStep: typeof shownStep === 'number' ? shownStep : step,
     review: v.is(reviewSchema, review) ? review : null,

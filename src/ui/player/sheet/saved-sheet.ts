@@ -41,14 +41,18 @@ const schema = v.object({
   }),
 });
 
-/**
- * Validates a saved sheet, and throws a message for the user if it is invalid. Corrections and results refer to parts
- * by position, so a sheet of an earlier format that has any keeps its old division into parts.
- */
+/** Validates a saved sheet, and throws a message for the user if it is invalid. */
 export function readSavedSheet(saved: unknown, hasResults = false): SavedSheet {
   const { success, output } = v.safeParse(schema, saved);
   if (!success) throw new Error(t`The saved lab sheet is damaged, or comes from a newer version of Swarmscope.`);
-  const { swarmscopeSheet, address, document } = output;
+  return migrate(output, hasResults);
+}
+
+/** Corrections and results refer to parts by position, so an earlier format that has any keeps its division into parts. */
+function migrate(
+  { swarmscopeSheet, address, document }: v.InferOutput<typeof schema>,
+  hasResults: boolean,
+): SavedSheet {
   const keepsParts = swarmscopeSheet < SHEET_FORMAT && (hasResults || Object.keys(document.corrections).length > 0);
   const flag = swarmscopeSheet === 1 ? 'hasFormat1Parts' : 'hasFormat2Parts';
   return {

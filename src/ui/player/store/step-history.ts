@@ -21,14 +21,7 @@ const momentSchema = v.object({
  */
 export type Moment = v.InferOutput<typeof momentSchema>;
 
-/** Earlier releases saved one moment, or null. */
-const momentsSchema = v.union([
-  v.array(momentSchema),
-  v.pipe(
-    v.nullable(momentSchema),
-    v.transform((moment) => (moment ? [moment] : [])),
-  ),
-]);
+const momentsSchema = v.array(momentSchema);
 
 const historySchema = v.object({
   start: momentSchema,
@@ -37,7 +30,7 @@ const historySchema = v.object({
   /** For each check of `StepWatch.sighted`: when it first held, on each branch. */
   sightings: v.array(momentsSchema),
   /** When all goals were met, on each branch. */
-  done: v.optional(momentsSchema, []),
+  done: momentsSchema,
 });
 
 export type StepHistory = v.InferOutput<typeof historySchema>;

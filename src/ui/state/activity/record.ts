@@ -77,11 +77,5 @@ export function readRecord(saved: unknown): ActivityRecord | null {
   return KINDS.includes(fieldsOf(fieldsOf(saved).activity).kind) ? { ...FREE_PLAY, ...fieldsOf(saved) } : null;
 }
 
-/** Returns the activity that was saved with a cluster. Earlier releases saved only the fields of a lesson. */
-export function recordIn(view: SavedView): ActivityRecord {
-  const { assignment } = fieldsOf(view.assigned);
-  let activity: Activity = FREE_PLAY.activity;
-  if (typeof assignment === 'string') activity = { kind: 'homework', assignment };
-  else if (typeof view.lesson === 'string') activity = { kind: 'lesson', lesson: view.lesson };
-  return readRecord(view.record) ?? { ...FREE_PLAY, activity };
-}
+/** Returns the activity that was saved with a cluster. */
+export const recordIn = (view: SavedView): ActivityRecord => readRecord(view.record) ?? FREE_PLAY;
