@@ -31,7 +31,14 @@ const ENDED_IN = {
   lenientScripts: 15,
   /** A container found a program by the last part of its path, an exec ran builtins, and every tag had all tools. */
   lenientPrograms: 15,
+  /** A container's client took the scheme for the host, if a URL had no host or a port that was no number. */
+  lenientUrls: 15,
+  /** If the background clients gave up after 1 s, a step counted a failure when it happened, and awaited no request. */
+  countsOnFailure: 15,
 } as const;
+
+/** The background clients' timeout under `impatientClients`. */
+export const IMPATIENT_TIMEOUT_MS = 1000;
 
 export type EarlierRule = keyof typeof ENDED_IN;
 /** Empty for today's engine. */

@@ -40,7 +40,7 @@ export async function playChallenge(step: Step, run: ChallengeRun, checksFrequen
   const { sandbox, checkTimes } = run;
   const { world, platform } = sandbox;
   world.takeEvents();
-  const watch = new StepWatch({ ...step, hints: [] }, world.snapshot());
+  const watch = new StepWatch({ ...step, hints: [] }, world.snapshot(), undefined, world.earlier);
   const typed = run.inputs.filter((input) => input.kind === 'typed');
   const outputs = goalsUse(step, 'printed') ? new OutputReplayer(sandbox) : null;
   const end = checkTimes.at(-1)!;

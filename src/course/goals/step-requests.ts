@@ -1,10 +1,8 @@
 /** Counts the background clients' requests against the step in which they were sent, however late they fail. */
+import { type EarlierRules, IMPATIENT_TIMEOUT_MS } from '../../protocol/earlier-rules.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { LoadView } from '../../protocol/network-view.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-
-/** The timeout of old releases' clients. Their failures count when they happen, so that saved results keep scores. */
-const LEGACY_TIMEOUT: Micros = 1_000_000;
 
 /** The `ambient` load is that of the background clients. */
 const clientsOf = ({ network }: Snapshot): LoadView | undefined => network?.loads.find(({ ambient }) => ambient);
@@ -17,9 +15,11 @@ export class StepRequests {
   /** The requests of this step that have no answer yet, and may still fail. */
   waiting = 0;
   readonly began: Micros;
+  readonly #rules: EarlierRules;
   #clients: LoadView | undefined;
 
-  constructor(start: Snapshot) {
+  constructor(start: Snapshot, rules: EarlierRules) {
+    this.#rules = rules;
     this.began = start.now;
     this.#clients = clientsOf(start);
   }
@@ -29,7 +29,10 @@ export class StepRequests {
     this.#clients = clients;
     for (const field of ['answered', 'clientErrors'] as const)
       this[field] += (clients?.overall?.[field] ?? 0) - (before?.overall?.[field] ?? 0);
-    if (!clients?.overall || clients.timeout <= LEGACY_TIMEOUT) {
+    if (
+      !clients?.overall ||
+      (this.#rules.includes('countsOnFailure') && clients.timeout <= IMPATIENT_TIMEOUT_MS * 1000)
+    ) {
       // This counter starts again when the rate changes.
       this.failed += Math.max(0, (clients?.failed ?? 0) - (before?.failed ?? 0));
       return;

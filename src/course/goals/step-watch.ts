@@ -5,6 +5,7 @@
  * which is an experiment on a copy of the cluster (`trial-schedule.ts`).
  */
 import { sortedBy } from '../../lib/sorted-by.ts';
+import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import type { EventId, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import {
@@ -80,7 +81,8 @@ export class StepWatch {
   #snapshot: Snapshot;
   #state: StepState;
 
-  constructor(step: Step, snapshot: Snapshot, earlier?: StepHistory) {
+  /** `rules` are those of an earlier engine whose recording is replayed. */
+  constructor(step: Step, snapshot: Snapshot, earlier?: StepHistory, rules: EarlierRules = []) {
     this.#step = step;
     this.#hintChecks = new Set(step.hints?.flatMap(({ when }) => withNestedChecks(when)));
     this.since = snapshot.eventCount;
@@ -89,7 +91,7 @@ export class StepWatch {
     const start = earlier?.start ?? snapshot;
     // A challenge is judged by its goals alone, so that any way to them counts and saved results keep their scores.
     this.#typoHint = mistypedImageHints(step.kind === 'challenge' ? [] : commandsOf(step), start);
-    this.requests = new StepRequests(start);
+    this.requests = new StepRequests(start, rules);
     this.requests.observe(snapshot);
     const tracked: TrackedStep = {
       step,

@@ -46,7 +46,7 @@ export class MovePlayer<Simulation extends World = World> {
   watch(step: Step): StepState {
     this.world.takeEvents();
     this.#stepBegan = this.world.snapshot();
-    this.stepWatch = new StepWatch(step, this.#stepBegan);
+    this.stepWatch = new StepWatch(step, this.#stepBegan, undefined, this.world.earlier);
     return this.stepWatch.state;
   }
 

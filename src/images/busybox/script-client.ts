@@ -8,6 +8,7 @@ import { milliseconds } from '../../engine/kernel/time.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { clientNamed } from '../../lib/clients/catalogue.ts';
 import type { Client, ClientIo } from '../../lib/clients/client.ts';
+import { parseUrl } from '../../lib/clients/http.ts';
 import { recordPackages } from '../catalogue/image-tools.ts';
 import { readFile } from './file-commands.ts';
 import { startReading } from './script-input.ts';
@@ -28,8 +29,14 @@ export function begin(
 ): void {
   state.client = { name: client.name, state: null, connections: {}, done: false, readsLines };
   const running = state.client;
-  running.state = client.start(clientIo(context, state, running, stdin), args);
+  const isLenient = context.earlier.includes('lenientUrls') && /^(curl|wget|ab)$/.test(client.name);
+  const words = isLenient ? args.map(withSchemeAsHost) : args;
+  running.state = client.start(clientIo(context, state, running, stdin), words);
 }
+
+/** For the earlier rule `lenientUrls`: turns `http://web:$PORT` into the path `//web:$PORT` of the host `http`. */
+const withSchemeAsHost = (word: string): string =>
+  /^[a-z][a-z0-9+.-]*:\/\//i.test(word) && !parseUrl(word) ? word.replace(':', '') : word;
 
 /** Calls the running client, and resumes the script if the client has exited. */
 export function notifyClient(

@@ -1,5 +1,6 @@
 /** Starts the background traffic of a scenario with published ports, which the code calls the ambient clients. */
 
+import { IMPATIENT_TIMEOUT_MS } from '../../protocol/earlier-rules.ts';
 import { ambientOrder, CLIENT_TIMEOUT_MS, DEFAULT_CLIENT_RATE, type LoadOrder } from '../../protocol/network-call.ts';
 import type { SessionInput } from '../simulation/recording.ts';
 import type { World } from '../simulation/world.ts';
@@ -7,7 +8,7 @@ import type { TimeTravel } from './time-travel.ts';
 
 /** The timeout decides which step a failed request counts against, so a result keeps the one that it was earned with. */
 export const clientTimeoutMs = ({ earlier }: World): number =>
-  earlier.includes('impatientClients') ? 1000 : CLIENT_TIMEOUT_MS;
+  earlier.includes('impatientClients') ? IMPATIENT_TIMEOUT_MS : CLIENT_TIMEOUT_MS;
 
 /**
  * Starts the traffic as a recorded input, if a service publishes a port. With `visitors` or `web`, it always starts.

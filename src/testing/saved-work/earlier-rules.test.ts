@@ -51,6 +51,17 @@ test('programs that cannot start ran in earlier work, and fail once it is contin
   expect(await connect()({ call: 'open', moment: { file } })).toMatchObject(EXACT);
 });
 
+// In this sample of 1.3.0, 32 containers have run odd commands. In c1, curl has `$PORT` as its port, and in c2 a file's URL.
+test('malformed URLs fail as they did in earlier work, and as in curl once it is continued', async () => {
+  const call = connect();
+  expect(await call({ call: 'open', moment: { file: sample('saved-v2/odd-commands.json') } })).toMatchObject(EXACT);
+  const run = async (command: string) => (await call({ call: 'run', host: 'node1', command })).result.screen;
+  const statuses = "docker inspect -f '{{.State.ExitCode}}' c1 c2 | xargs";
+  expect((await run(statuses)).trim()).toBe('6 6');
+  await run('docker start c1 c2; sleep 2');
+  expect((await run(statuses)).trim()).toBe('3 1');
+});
+
 test.each<[string, (call: Call) => Promise<unknown>]>([
   ['at its end', async () => {}],
   ['on a branch from its past', (call) => call({ call: 'look', target: { at: 10e6 } })],

@@ -17,9 +17,9 @@ function swarm(timeoutMs?: number) {
     run,
     kill: () => world.fault({ kind: 'power-off', machine: 'node5' }),
     clients: () => world.snapshot().network!.loads[0]!,
-    beginStep() {
+    beginStep(rules = []) {
       const goals = [{ say: '', check: { failedRequests: 0 } }];
-      const watch = new StepWatch({ title: '', text: [], goals }, world.snapshot());
+      const watch = new StepWatch({ title: '', text: [], goals }, world.snapshot(), undefined, rules);
       return () => watch.observe(world.snapshot(), []);
     },
   };
@@ -63,10 +63,10 @@ test('a step waits for its own requests, even across a change of rate', () => {
   expect(look()).toMatchObject({ failedRequests: 4, broken: [true] });
 });
 
-test('the clients of earlier releases are judged as they were', () => {
+test('the clients of earlier releases are judged as they were, but only in their recordings', () => {
   const { run, kill, beginStep } = swarm(1000);
-  const look = beginStep();
+  const [asRecorded, today] = [beginStep(['countsOnFailure']), beginStep()];
   kill();
   run(0.9);
-  expect(look().done).toBe(true);
+  expect([asRecorded().done, today().done]).toEqual([true, false]);
 });
