@@ -12,7 +12,7 @@ export function migrateView(saved: unknown): SavedView {
     else if (typeof view.lesson === 'string') view.record = { activity: { kind: 'lesson', lesson: view.lesson } };
   }
   // They named the student only while an item of the assignment was running.
-  if (view.student === undefined && student !== undefined && !view.isSettingUp) view.student = student;
+  if (view.student === undefined && typeof student === 'string' && !view.isSettingUp) view.student = student;
   // They saved a history only for the furthest step.
   const histories = Object.entries({
     ...(history !== undefined && { [typeof view.step === 'number' ? view.step : 0]: history }),
