@@ -151,6 +151,26 @@ test("an automatic layer draws only the story's network, and a document is shown
   await presenter.expectOutput('$ pwd');
 });
 
+test('a wide table is shortened until it is clicked, a remote daemon is named, and added tasks are new @long', async ({
+  swarm,
+  page,
+}) => {
+  const presenter = new PresenterBar(page);
+  const table = page.locator('[data-shortened-table]');
+  await swarm.open();
+  await page.keyboard.press('Alt+v');
+  await swarm.terminal('node1').waitForPrompt();
+  await page.keyboard.type('export DOCKER_HOST=ssh://node2\ndocker ps --no-trunc\n');
+  await expect(presenter.command).toContainText('node1 → node2 $ docker ps');
+  await expect(table).toContainText(/… +nginx.*80\/tcp +web\.\d\.\w{6}…/);
+  await page.mouse.click(400, (await table.boundingBox())!.y + 20);
+  await expect(table).toBeEmpty();
+  await page.keyboard.type('docker service scale -d web=8\n');
+  await presenter.expectOutput('web scaled to 8');
+  await swarm.advance(10);
+  await expect(swarm.stage.getByText(/^(· )?new$/)).toHaveCount(2);
+});
+
 test('Alt+V works from the terminal, and a dialog is as large as the rest @long', async ({ swarm, page }) => {
   await swarm.open();
   await swarm.terminal('node1').enter('pwd');

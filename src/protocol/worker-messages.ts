@@ -273,8 +273,8 @@ export type WorkerMessage =
   | { type: 'compare-over' }
   /** The result of a command line that was mirrored to the other side. */
   | { type: 'ran-beside'; host: string; command: string; exit: number; screen: string }
-  /** A command line is run in a host's shell. `serial` and `runningSince` are those of `UndoState`. */
-  | { type: 'ran'; host: string; command: string; serial?: number; runningSince?: Micros }
+  /** A command line is run in a host's shell. `serial` and `runningSince` are those of `UndoState`, and `endpoint` is its `DOCKER_HOST`. */
+  | { type: 'ran'; host: string; command: string; endpoint?: string; serial?: number; runningSince?: Micros }
   | { type: 'terminal-output'; host: string; data: string }
   /** The line at a host's prompt became destructive, so that a preview is offered, or stopped being so. */
   | { type: 'terminal-line'; host: string; isDestructive: boolean }

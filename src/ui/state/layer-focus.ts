@@ -2,6 +2,8 @@
 export interface LayerFocus {
   /** The names of the networks. Absent: all. */
   networks?: readonly string[] | undefined;
+  /** The published port. Absent: all. */
+  port?: number | undefined;
   /** Only the Raft group, or only the leader's sessions with these nodes. Absent: both, whole. */
   managers?: 'raft' | readonly string[] | undefined;
 }

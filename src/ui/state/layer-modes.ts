@@ -48,8 +48,11 @@ const hasDrawingOn = (layer: Layer, drawings: RequestedDrawings): boolean =>
 export function focusWithin({ modes, topicalFocus, scripted, drawings, isFollowing }: LayerInputs): LayerFocus {
   const applies = (layer: Layer): boolean =>
     modes[layer] === 'auto' && !scripted && !isFollowing && !hasDrawingOn(layer, drawings);
-  const { networks, managers } = topicalFocus;
-  return { ...(networks && applies('networks') && { networks }), ...(managers && applies('managers') && { managers }) };
+  const { networks, port, managers } = topicalFocus;
+  return {
+    ...(networks && applies('networks') && { networks, ...(port && { port }) }),
+    ...(managers && applies('managers') && { managers }),
+  };
 }
 
 export function shownLayers({ modes, topical, scripted, hidden, drawings, isFollowing }: LayerInputs): Layer[] {

@@ -195,9 +195,12 @@ export function onTerminalOutput(listener: (host: string, data: string) => void)
   return () => terminalListeners.delete(listener);
 }
 
-const commandListeners = new Set<(host: string, command: string) => void>();
+/** `endpoint` is the shell's `DOCKER_HOST`. */
+type CommandListener = (host: string, command: string, endpoint?: string) => void;
 
-export function onCommandRun(listener: (host: string, command: string) => void): () => void {
+const commandListeners = new Set<CommandListener>();
+
+export function onCommandRun(listener: CommandListener): () => void {
   commandListeners.add(listener);
   return () => commandListeners.delete(listener);
 }
@@ -254,7 +257,7 @@ function receive(message: WorkerMessage): void {
     case 'ran': {
       const { serial, runningSince = store.actions.runningSince } = message;
       if (serial !== undefined) store.noteRan(serial, runningSince);
-      for (const listener of commandListeners) listener(message.host, message.command);
+      for (const listener of commandListeners) listener(message.host, message.command, message.endpoint);
       return;
     }
     case 'waiting-for-code':

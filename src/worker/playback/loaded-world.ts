@@ -165,7 +165,7 @@ export class LoadedWorld {
   }
 
   /** Reports a command to the pages, and notes it. In a graded challenge it is an input, on which goals can depend. */
-  noteCommand(host: string, command: string, runningSince?: Micros): EndLine {
+  noteCommand(host: string, command: string, runningSince?: Micros, endpoint?: string): EndLine {
     if (this.travel.branch.recording.isGraded) this.driver.apply({ kind: 'typed', host, command });
     this.#session.post({
       type: 'ran',
@@ -173,6 +173,7 @@ export class LoadedWorld {
       command,
       serial: this.actions.serial,
       ...(runningSince !== undefined && { runningSince }),
+      ...(endpoint && { endpoint }),
     });
     return this.notes.beginLine(host, command);
   }
@@ -210,11 +211,11 @@ export class LoadedWorld {
         ),
       routeOf: (host) => routes.of(host),
       onOutput: () => session.wake(),
-      onCommand: (host, command) => {
+      onCommand: (host, command, endpoint) => {
         routes.of(host).beginLine();
         this.actions.announce({ kind: 'command', host, command });
         this.lastLine = { host, at: this.travel.shown.now };
-        const end = this.noteCommand(host, command, this.lastLine.at);
+        const end = this.noteCommand(host, command, this.lastLine.at, endpoint);
         session.pacer.noteCommand();
         session.onCommand(host, command);
         return end;

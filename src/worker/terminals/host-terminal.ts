@@ -30,8 +30,8 @@ export interface TerminalContext {
   routeOf?(host: string): ShellInterceptor;
   /** There is output for `take`. */
   onOutput(): void;
-  /** A command line is run. Returns the listener for its end. */
-  onCommand?(host: string, command: string): TerminalSession['onEnd'] | undefined;
+  /** A command line is run, with `endpoint` as its `DOCKER_HOST`. Returns the listener for its end. */
+  onCommand?(host: string, command: string, endpoint?: string): TerminalSession['onEnd'] | undefined;
   /** An editor or a drop has written a file. */
   onSaved?(host: string, file: { path: string; text: string }): void;
   /** The line at a host's prompt became destructive, or stopped being so. */
@@ -366,7 +366,7 @@ export class HostTerminal {
       if (this.#runningTypedCommand !== undefined) this.#typedOutput = '';
       this.#isEditUnsaved = false;
       this.facts.clear();
-      session.onEnd = this.#context.onCommand?.(this.host, source) ?? (() => {});
+      session.onEnd = this.#context.onCommand?.(this.host, source, shell.env.get('DOCKER_HOST')) ?? (() => {});
     };
     this.#session.onDiscard = (commands) => {
       this.#queuedCommands = [];

@@ -55,11 +55,11 @@ export class TerminalSessions {
     }
     if (!this.#runner.host(host)) return null;
     const write = (bytes: string) => this.#write(host, bytes);
-    const onCommand: TerminalContext['onCommand'] = (_, command) => {
+    const onCommand: TerminalContext['onCommand'] = (_, command, endpoint) => {
       this.linesRun++;
       this.#lastHost = host;
       this.#share(host, command);
-      return this.#context.onCommand?.(host, command);
+      return this.#context.onCommand?.(host, command, endpoint);
     };
     const context = { ...this.#context, onCommand };
     const terminal = new HostTerminal(

@@ -88,8 +88,10 @@ export function layersOfCaption(caption: Told, snapshot: Snapshot): [Layer[], La
   // Without a leader there are no sessions, and a partition cuts both kinds of link.
   if (hasLasting) focus.managers = findings.some(({ code }) => code === 'partition') ? undefined : 'raft';
   // A request from a host passes only the routing mesh.
-  if (topic === 'request' && snapshot.typedRequest?.caller === null)
+  if (topic === 'request' && snapshot.typedRequest?.caller === null) {
     focus.networks = snapshot.networks?.filter(({ ingress }) => ingress).map(({ name }) => name);
+    focus.port = snapshot.typedRequest.flow.target.port;
+  }
   return [SWITCHED_LAYERS.filter((layer) => layers.includes(layer)), focus];
 }
 

@@ -1,6 +1,6 @@
 /**
  * Sizes a terminal in Presentation mode. The xterm is taller than its element, which shows only the latest output
- * (`shown-rows.ts`). A class cannot scroll, so the font shrinks until a table fits.
+ * (`shown-rows.ts`). A class cannot scroll, so the font shrinks until a table fits, and a still wider one is shortened.
  */
 import { FitAddon } from '@xterm/addon-fit';
 import type { Terminal } from '@xterm/xterm';
@@ -14,12 +14,13 @@ import type { TerminalFit } from './fit-tables.ts';
 import type { LastOutput } from './last-commands.ts';
 import { RESTING_ROWS, shownRows } from './shown-rows.ts';
 import { heightForTerminal } from './spare-height.ts';
+import { coverTables } from './table-cover.ts';
 import { pinLastCommand } from './watch-commands.ts';
 
 /** The xterm's own height. For the top of a longer listing, it is scrolled. */
 const SCREEN_ROWS = 48;
-/** The font shrinks to these shares of the chosen size at most: for a wide table, which then scrolls, and a long one. */
-const MIN_FONT_SCALE = { wide: 0.65, long: 0.8 } as const;
+/** The font shrinks to these shares of the chosen size at most. A scene marks rows, so its tables are never shortened. */
+const MIN_FONT_SCALE = { usual: 0.8, wideInScene: 0.65 } as const;
 const REFIT_MS = 60;
 
 export function fitProjector(terminal: Terminal, element: HTMLElement, host: string): TerminalFit {
@@ -32,7 +33,12 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
   // `lowerings` counts how often the terminal's panel was lowered. If it differs from this, that has happened since
   // the last command.
   let loweringsAtLastCommand = useDock.getState().lowerings;
+  const cover = coverTables(terminal, screen);
+  /** The speaker has clicked or scrolled the latest output, and so wants its tables whole. */
+  let wantsWhole = false;
+  let visibleColumns = terminal.cols;
   const stopCounting = onCommandRun(() => {
+    wantsWhole = false;
     loweringsAtLastCommand = useDock.getState().lowerings;
   });
 
@@ -50,11 +56,12 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
 
   /** Trying sizes is slow, so it is repeated only when one of its inputs has changed. */
   let lastInputs = '';
-  const fitFontSize = ({ start, promptEnd, tableColumns }: LastOutput, height: number): void => {
+  const fitFontSize = ({ start, promptEnd, tableColumns }: LastOutput, height: number, isScene: boolean): void => {
     const preferredSize = Math.round(projectedFontSize() * useTerminalTextSize.getState().projected);
     const tableRows = tableColumns && promptEnd - start;
     const inputs = [
       preferredSize,
+      isScene,
       tableColumns,
       tableRows,
       element.offsetWidth,
@@ -71,7 +78,9 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
       // Wrapped rows are counted again after the resize.
       const isTaller = tableColumns <= terminal.cols && tableRows > available.rows;
       const scale = (size - 1) / preferredSize;
-      if ((isWider && scale >= MIN_FONT_SCALE.wide) || (isTaller && scale >= MIN_FONT_SCALE.long)) continue;
+      const minScale = isWider && isScene ? MIN_FONT_SCALE.wideInScene : MIN_FONT_SCALE.usual;
+      if ((isWider || isTaller) && scale >= minScale) continue;
+      visibleColumns = available.cols;
       if (isWider) xtermBox.style.width = `${Math.ceil((element.offsetWidth * tableColumns) / available.cols)}px`;
       terminal.resize(Math.max(tableColumns, available.cols), SCREEN_ROWS);
       lastInputs = inputs;
@@ -85,9 +94,10 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
     const output = readOutput();
     // A table is worth more than wires and the tasks' names, and so is what a scene refers to. The page that `curl` prints is not.
     const height = heightForTerminal(element.parentElement!, output.tableColumns === 0 && stepHosts === null);
-    fitFontSize(output, height);
+    fitFontSize(output, height, stepHosts !== null);
     const rowHeight = screen.offsetHeight / terminal.rows;
-    const { first, count, earlier, more } = shownRows(readOutput(), {
+    const resized = readOutput();
+    const { first, count, earlier, more } = shownRows(resized, {
       most: Math.max(stepHosts === null ? RESTING_ROWS : 2, Math.floor(height / rowHeight)),
       isLowered: loweringsAtLastCommand !== useDock.getState().lowerings,
       isScripted: stepHosts !== null && !isTyping,
@@ -96,10 +106,17 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
     element.style.marginTop = earlier > 0 ? `${Math.round(rowHeight)}px` : '';
     terminal.scrollToLine(terminal.buffer.active.baseY + Math.min(0, first));
     element.scrollTop = Math.max(0, first) * rowHeight;
+    const isShortened = resized.tableColumns > visibleColumns && stepHosts === null && !wantsWhole;
+    cover(isShortened ? resized : null, visibleColumns);
     noteProjectedRows({ height: Math.round((count + Math.sign(earlier + more)) * rowHeight), earlier, more });
   };
 
   const fitSoon = throttled<unknown>(fit, REFIT_MS);
+  const showWhole = (event: Event): void => {
+    wantsWhole = true;
+    fitSoon(event);
+  };
+  for (const type of ['pointerdown', 'wheel']) screen.addEventListener(type, showWhole, { passive: true });
   terminal.onWriteParsed(fitSoon);
   terminal.onResize(fitSoon);
   // xterm postpones a resize while it is hidden.

@@ -6,6 +6,8 @@ import { shallow } from 'zustand/shallow';
 import type { EnteredCommand } from './last-commands.ts';
 
 export interface Pinned extends EnteredCommand {
+  /** The other machine whose daemon has got the command. */
+  daemon?: string | undefined;
   /** The terminal does not show the command's own line. */
   isOutOfSight: boolean;
 }
@@ -24,7 +26,7 @@ export function PinnedCommand({ command, className }: { command: Pinned; classNa
   return (
     <p data-pinned-command translate="no" title={command.text} className={`min-w-0 font-mono font-bold ${className}`}>
       <span className="sr-only">{t`Latest command:`} </span>
-      <span className="text-good">{command.host} $</span> {command.text}
+      <span className="text-good">{[command.host, command.daemon].filter(Boolean).join(' → ')} $</span> {command.text}
     </p>
   );
 }

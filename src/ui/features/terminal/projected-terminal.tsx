@@ -60,7 +60,7 @@ export function ProjectedTerminal(): JSX.Element {
       style={{ fontSize }}
     >
       <div data-theme="dark" className="relative flex min-h-[1.8em] items-center bg-raise pl-4 text-t1">
-        <div className="min-w-0 flex-1 py-[0.25em] leading-[1.3]">
+        <div className="min-w-0 flex-1 py-[0.25em] pr-[0.6em] leading-[1.3]">
           {pinned && !isCovered ? (
             <PinnedCommand command={pinned} className="line-clamp-3 wrap-anywhere" />
           ) : (

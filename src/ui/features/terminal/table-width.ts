@@ -16,7 +16,7 @@ export class TableWidth {
     for (const line of lines) {
       // Only the text after the last carriage return counts. A table runs from its header while rows have column gaps.
       const row = line.replace(ANSI_ESCAPES, '').trimEnd().split('\r').at(-1) ?? '';
-      this.#isInTable = row.includes('   ') && (this.#isInTable || isHeader(row));
+      this.#isInTable = isTableRow(row, this.#isInTable);
       if (this.#isInTable) this.columns = Math.max(this.columns, Math.min(row.length, MAX_COLUMNS));
     }
   }
@@ -28,4 +28,5 @@ export class TableWidth {
 }
 
 /** Docker's tables begin with a row of capitals. Their columns are at least three spaces apart. */
-const isHeader = (row: string): boolean => /^[A-Z][A-Z%/. ]*$/.test(row);
+export const isTableRow = (row: string, followsOne: boolean): boolean =>
+  row.includes('   ') && (followsOne || /^[A-Z][A-Z%/. ]*$/.test(row));

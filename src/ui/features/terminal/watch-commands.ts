@@ -5,7 +5,8 @@ import { machineNamed } from '../../state/rows.ts';
 import { throttled } from '../../state/throttle.ts';
 import { onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
 import { type EnteredCommand, type LastOutput, lastOutput } from './last-commands.ts';
-import { pinCommand } from './pinned-command.tsx';
+import { type Pinned, pinCommand } from './pinned-command.tsx';
+import { remoteDaemonOf } from './remote-daemon.ts';
 
 const REFRESH_MS = 120;
 const MAX_RECENT = 20;
@@ -13,13 +14,14 @@ const MAX_RECENT = 20;
 const ROWS_AFTER_MOVE = 2;
 
 /** The latest commands, oldest first. They complete what the terminal's rows cannot tell. */
-let recent: EnteredCommand[] = [];
+let recent: Omit<Pinned, 'isOutOfSight'>[] = [];
 /** The last thing that anybody has done, if it was a command. */
 let latest: EnteredCommand | null = null;
 
-onCommandRun((host, text) => {
+onCommandRun((host, text, endpoint) => {
   latest = { host, text };
-  recent = [...recent.slice(1 - MAX_RECENT), latest];
+  const daemon = remoteDaemonOf(latest, endpoint, useCluster.getState().snapshot?.machines ?? []);
+  recent = [...recent.slice(1 - MAX_RECENT), { ...latest, daemon }];
 });
 onFaultCaused(() => {
   latest = null;
@@ -43,7 +45,8 @@ export function pinLastCommand(terminal: Terminal, host: string, firstShownRow: 
   }
   const entered = command === undefined ? recent.findLast((one) => one.host === host) : command;
   const isOutOfSight = !command || command.row < firstShownRow || terminal.buffer.active.type === 'alternate';
-  pinCommand(host, entered ? { host: entered.host, text: entered.text, isOutOfSight } : null);
+  const daemon = recent.findLast((one) => one.host === entered?.host && one.text.trim() === entered.text)?.daemon;
+  pinCommand(host, entered ? { host: entered.host, text: entered.text, daemon, isOutOfSight } : null);
   return output;
 }
 

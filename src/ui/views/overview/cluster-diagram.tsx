@@ -67,6 +67,7 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
       ref={root}
       data-sideways={layout.isSideways || undefined}
       data-travelling={model.isSending || undefined}
+      data-only={model.only}
       data-calmed={model.isCalmed || undefined}
       data-has-subject={hasSubject || undefined}
       data-following={model.following && true}

@@ -15,10 +15,10 @@ export function probesText(probes: readonly ProbeResult[]): string {
 /** Without room, the marks shrink to a bar along the tile's right edge. */
 export function Probes({ probes, hasRoom }: { probes: readonly ProbeResult[]; hasRoom: boolean }): JSX.Element | null {
   const isRequested = useDrawings(({ probe }) => probe !== undefined);
-  // A failure in the start period does not count, and a class would take its cross for a problem.
+  // A class would take any cross for a problem, even one in the start period or before a check that has passed.
   const isProjected = useIsProjected();
-  if (!isRequested && probes.every((result) => result === 'passed' || (isProjected && result === 'ignored')))
-    return null;
+  const telling = isProjected ? probes.filter((result) => result !== 'ignored').slice(-1) : probes;
+  if (!isRequested && telling.every((result) => result === 'passed')) return null;
   return (
     <span
       role="img"

@@ -116,11 +116,11 @@ function fitState(
 }
 
 /** Returns the wordings of a tile's state, longest first. */
-function stateTextsOf({ look, states: all, isPlain, version, tag, generation, holds, image }: Tile): string[] {
+function stateTextsOf({ look, states: all, isPlain, version, tag, generation, isNews, holds, image }: Tile): string[] {
   if (tag && look === 'running') return holds ? [heldDataText(holds)] : [];
   // A replacement says that it is new, because a task never moves.
   const plainStates = isPlain && generation === 'new' ? [t`new`] : [];
-  const states = isPlain ? plainStates : all;
+  const states = isNews && look === 'running' ? [t`new`] : isPlain ? plainStates : all;
   // A replaced task that still runs is shortened to "old copy", because "Running" would also fit its replacement.
   if (look === 'stranded') return [all[0]!, t`old copy`, t`old`];
   if (look !== 'running') {

@@ -51,6 +51,8 @@ export interface Tile extends TaskCondition {
   canBeKilled: boolean;
   /** Set if one task has replaced another, so that two tiles have the same name. */
   generation?: 'old' | 'new';
+  /** The story that the caption tells has started it, beside older tasks of its service. */
+  isNews?: true;
   /** Its latest health checks, while it runs or if they have ended it. */
   probes?: ContainerView['probes'];
   /** The data of a database or a queue, while it runs. */

@@ -77,15 +77,16 @@ function restoreButton(layout: Layout, measure: Measure): LabelRequest[] {
 
 /** Names the kinds of messages on the arcs. A low strip or a sideways diagram has no space for that. */
 function messageNames(layout: Layout, measure: Measure): LabelRequest[] {
-  const { legend, leader, nodes, isSending } = layout.model;
-  const lacksSpace = layout.openLeader || layout.isSideways || layout.arcTop < layout.title.h;
-  if (!leader || isSending || lacksSpace || nodes.some(({ rank }) => rank)) return [];
-  return legend.flatMap(({ mark, text }): LabelRequest | [] => {
+  const { legend, leader, nodes, isSending, only } = layout.model;
+  const lacksSpace = layout.openLeader || layout.isSideways || (layout.arcTop < layout.title.h && only !== 'sessions');
+  const isSilent = only === 'sessions' && nodes.some(({ session }) => session?.state === 'broken');
+  if (!leader || (isSending && !isSilent) || lacksSpace || nodes.some(({ rank }) => rank)) return [];
+  return legend.flatMap(({ mark, text, node }): LabelRequest | [] => {
     const isOfRaft = mark !== 'node-heartbeat';
     const open = nodes.filter(({ session }) => session?.state === 'open');
     // The label goes on the arc to the last connected manager for Raft, and to the last worker for heartbeats.
     const peer = open.findLast(({ isManager }) => isManager === isOfRaft) ?? (isOfRaft ? undefined : open.at(-1));
-    const line = peer && arcOf(layout, leader, peer.name);
+    const line = (node || peer) && arcOf(layout, leader, node ?? peer!.name);
     if (!line) return [];
     const [w, h] = [measure(text, SMALL_FONT_SIZE, 600) + 8, LINE_HEIGHT];
     // It stands outside the arc, where that comes down.

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { SWITCHED_LAYERS } from '../../../../course/format/page-parts.ts';
 import { testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
 import { serviceStylesOf } from '../../parts/columns/service-styles.ts';
+import { labelsOf } from '../labels/label.ts';
+import { placeStaticLabels } from '../labels/static-labels.ts';
 import { focused } from '../model/focused.ts';
 import { linksOf } from '../model/links.ts';
 import { overviewModel } from '../model/model.ts';
@@ -60,6 +62,13 @@ test('a focus keeps the Raft links, or the sessions of its nodes', () => {
   expect(linked('raft')).toEqual(['raft', 'raft']);
   const follower = model.nodes.find(({ isManager, name }) => isManager && name !== model.leader).name;
   expect(linked([follower, 'node5'])).toEqual([follower, 'node5']);
+});
+
+test('the arcs of a focus have a name', () => {
+  const { model } = layoutWith(['managers'], 310);
+  const space = { width: 960, height: 310, clients: 'below', measure };
+  const labels = placeStaticLabels(layoutOverview(focused(model, { managers: ['node5'] }), space), measure);
+  expect(labelsOf(labels, 'mark').map(({ text }) => text)).toEqual(['heartbeats']);
 });
 
 test.each([

@@ -56,7 +56,8 @@ export function projected(model: OverviewModel, space: Space): [OverviewModel, S
     .filter(({ tone, tiles }) => tone !== 'laptop' || !hasSwarm || tiles.length > 0 || model.following)
     .map((node) => (hasSwarm || node.tone === 'laptop' ? withoutAddress(node) : node))
     .map((node) => ({ ...node, tiles: node.tiles.map(withStandaloneNote) }));
-  const arcs = model.only === 'sessions' && !hasTitle ? 'sessions' : 'arcs';
+  const isTitleAlone = model.only === 'raft' && model.raft?.links.length === 0 && !model.isLeaderOpen;
+  const arcs = model.only === 'sessions' && !hasTitle ? 'sessions' : isTitleAlone ? 'title' : 'arcs';
   return [
     { ...model, nodes, layers, pending, networks: layers.includes('networks') ? model.networks : [] },
     {

@@ -57,11 +57,13 @@ export function requestRoute(layout: Layout, request: RequestView, isTraced = tr
   const port = portPoint(layout, entry, request.target.port);
   const source = origin.kind === 'outside' ? undefined : layout.cards.get(origin.machine);
   const exit = source && pointOnPortEdge(layout, source, 0.06);
+  // On a projector, a host's request to its own port makes no loop below the card.
+  const isLocal = layout.model.isProjected && source === entry && request.entered;
   const approach = exit
     ? [exit, ...[exit, port].map((point) => projectOnto(layout, point, layout.clientLine))]
     : clientRoute(layout, port);
   if (!request.entered) return routeWithoutTarget(approach);
-  const line = [...approach, port];
+  const line = isLocal ? [port, port] : [...approach, port];
   const ingress = layout.model.networks.find(({ position }) => position === 'ingress')?.id ?? null;
   if (!layout.model.layers.includes('networks')) return routeWithoutTarget(line);
   const ingressPath = receiver?.wireTo(ingress);

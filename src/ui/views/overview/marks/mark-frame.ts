@@ -258,7 +258,9 @@ function requestParts(
   const task = target?.label;
   const outcome = waitsFor === undefined ? outcomeText(request, task) : t`waiting for ${waitsFor}`;
   const showsOutcome = hasArrived && (!isStill || mark.hasFailed || waitsFor);
-  const label = isLabelled ? (showsOutcome && outcome) || requestText(request, task) : '';
+  // Where the caption has brought the networks, it also says who has answered.
+  const isTold = layout.model.hidesInternalTraffic && request.kind === 'typed' && !mark.hasFailed && !waitsFor;
+  const label = isLabelled && !isTold ? (showsOutcome && outcome) || requestText(request, task) : '';
   const { kind, origin, entry, server } = request;
   const flight = origin.kind === 'container' && kind !== 'typed' ? 'internal' : 'request';
   // A failure names its port if the node has several, because the others may work.

@@ -13,6 +13,8 @@ import type { ServiceChange } from '../../../../protocol/story.ts';
 export interface LegendEntry {
   mark: 'heartbeat' | 'entries' | 'node-heartbeat';
   text: string;
+  /** The node on whose arc it stands. By default, the last that is connected. */
+  node?: string;
 }
 
 /** A kind of message counts as new for this long. A scenario's setup uses part of that before anyone sees it. */

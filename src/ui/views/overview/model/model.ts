@@ -138,6 +138,7 @@ export function overviewModel(
   if (requested.ranking === undefined && !isAboutScheduling(snapshot, ranks)) ranks.clear();
   const tiles = tilesByMachine(snapshot, shown, serviceStyles, {
     keepsReplaced: requested.replaced !== undefined,
+    marksNews: isProjected,
     detailsOf: (host, tile, task) => tileDetails(requested, host, tile, task),
   });
   const waiting = tasksAwaitingResources(snapshot);

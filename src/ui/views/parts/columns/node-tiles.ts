@@ -5,6 +5,7 @@ import { hostFacts } from '../../../../diagnosis/assessment/known.ts';
 import { stopCause } from '../../../../diagnosis/facts/actual-state.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import { beginningOf } from '../../../../protocol/story.ts';
 import { hasSlot } from '../../../../protocol/task-slot.ts';
 import { machineNamed, nodeWithId, serviceWithId, taskWithId } from '../../../state/rows.ts';
 import { loadOf } from '../../../state/task-loads.ts';
@@ -21,6 +22,8 @@ export type ShownRows = Pick<Snapshot, 'machines' | 'tasks'>;
 interface Options {
   /** A task that has been replaced stays for as long as its container does. */
   keepsReplaced?: boolean;
+  /** Sets `isNews`. */
+  marksNews?: boolean;
   detailsOf?(host: MachineView, tile: Tile, task?: TaskView): Detail[];
   /** Returns the host that shows a task, or null if pending. By default, it appears when its assignment arrives. */
   hostOf?(task: TaskView): string | null;
@@ -31,7 +34,7 @@ export function tilesByMachine(
   snapshot: Snapshot,
   shown: ShownRows,
   serviceStyles: ReadonlyMap<string, ServiceStyle>,
-  { keepsReplaced = false, detailsOf, hostOf }: Options,
+  { keepsReplaced = false, marksNews = false, detailsOf, hostOf }: Options,
 ): Map<string | null, Tile[]> {
   const endpoints = new Map(snapshot.network?.endpoints.map((endpoint) => [endpoint.container, endpoint]));
   const networksOf = (container: string): string[] =>
@@ -73,6 +76,7 @@ export function tilesByMachine(
   const isNew = ({ state, since }: TaskView): boolean =>
     keepsReplaced || state !== 'running' || snapshot.now < since + NEW_LABEL_DURATION;
   const successors = new Set(tasks.map(({ successor }) => successor));
+  const news = marksNews ? startedInStory(tasks, snapshot) : null;
   for (const task of tasks) {
     const machine = machineNamed(snapshot, task.machine);
     // A task on a node that was deleted is neither on a card nor waiting for one.
@@ -89,6 +93,7 @@ export function tilesByMachine(
     });
     if (task.successor || (successors.has(task.id) && !isWantedDown(task) && isNew(task)))
       tile.generation = task.successor ? 'old' : 'new';
+    if (news?.has(task)) tile.isNews = true;
     if (hostOf) add(hostOf(task), tile, task);
     else if (!machine || !isUndelivered(task, machine)) add(task.machine, tile, task);
     // The task is shown as pending until its assignment message leaves the leader.
@@ -116,6 +121,13 @@ export function tilesByMachine(
     }
   }
   return tiles;
+}
+
+/** Returns the tasks that the current story has added or replaced. Those of a new service are all new, which is no news. */
+function startedInStory(tasks: readonly TaskView[], snapshot: Snapshot): Set<TaskView> {
+  const since = snapshot.story ? beginningOf(snapshot.story) : Number.POSITIVE_INFINITY;
+  const older = new Set(snapshot.tasks.flatMap(({ createdAt, serviceId }) => (createdAt < since ? serviceId : [])));
+  return new Set(tasks.filter((task) => task.createdAt >= since && older.has(task.serviceId) && !isWantedDown(task)));
 }
 
 /** Returns true until a task's assignment reaches its running host. A real swarm does not report that. */
