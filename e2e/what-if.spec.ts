@@ -2,6 +2,9 @@
 import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { positionsOf, talkOfScene } from '../src/course/talks/talk.ts';
+import { shippedScenes } from '../src/testing/talks/shipped.ts';
+import { PresenterBar } from './support/presenter-bar.ts';
 import { SwarmPage, test } from './support/swarm-page.ts';
 
 /** A hundred runs take a few seconds of processor time. */
@@ -126,15 +129,47 @@ test('an exercise offers no What if @long', async ({ swarm, page }) => {
   await expect(page.evaluate(() => window.swarmscope.whatIf())).rejects.toThrow('not available in a lesson');
 });
 
-test('a scene answers its question with an experiment @long', async ({ swarm, page }) => {
-  await swarm.openRunning('./?scene=split-vote');
-  const button = page.getByRole('button', { name: 'Try it on many copies' });
-  await expect(async () => {
-    await page.keyboard.press('PageDown');
-    await expect(button).toBeVisible({ timeout: 500 });
-  }).toPass(ANSWER);
+test('a fault that the change has evaded can hit the node with the task @long', async ({ swarm, page }) => {
+  await askAboutLostWorker(swarm);
+  await choose(page, 'the heartbeat period', 'the replicas of web');
+  await choose(page, /^12$/, /^1$/);
+  await expect(answerOf(page)).toContainText('The fault would miss web', ANSWER);
+  const button = screenOf(page).getByRole('button', { name: /^Let the fault hit/ });
+  const host = /node\d/.exec((await button.textContent())!)![0];
   await button.click();
+  await expect(screenOf(page).getByRole('heading', { level: 2 })).toHaveText(
+    `What if the replicas of web had been 1 when ${host} lost power?`,
+  );
+  await expect(answerOf(page)).toContainText(/more requests would fail/i, ANSWER);
+  await expect(button).toBeHidden();
+});
+
+test('the clicker opens the experiment of a scene and leaves it, from either window @long', async ({
+  swarm,
+  page,
+  context,
+}) => {
+  const talk = talkOfScene(shippedScenes().find(({ id }) => id === 'split-vote')!);
+  const last = positionsOf(talk).length - 1;
+  const presenter = new PresenterBar(page);
+  await swarm.openRunning('./?scene=split-vote');
+  await presenter.expectAt(1);
+  for (let index = 1; index <= last; index++) await presenter.stepTo(talk, index);
+  await expect(page.getByRole('button', { name: 'Try it on many copies' })).toBeVisible();
+  await page.keyboard.press('PageDown');
   await expect(answerOf(page)).toContainText(/A leader would be elected about \d+ ms later/, ANSWER);
   await page.keyboard.press('PageDown');
+  await expect(screenOf(page)).toBeHidden();
+
+  await page.keyboard.press('PageUp');
+  await presenter.expectAt(last);
+  await presenter.stepTo(talk, last);
+  const opening = context.waitForEvent('page');
+  await presenter.bar.getByRole('button', { name: 'Speaker notes' }).click();
+  const notes = await opening;
+  await expect(notes.getByText('Next: the experiment')).toBeVisible();
+  await notes.keyboard.press('PageDown');
+  await expect(screenOf(page)).toBeVisible();
+  await notes.keyboard.press('PageDown');
   await expect(screenOf(page)).toBeHidden();
 });

@@ -1,7 +1,7 @@
 /** Drives the presenter as a clicker does. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { sceneMoves } from '../../src/course/talks/scene.ts';
-import { positionsOf, type Talk } from '../../src/course/talks/talk.ts';
+import { positionsOf, questionAt, type Talk } from '../../src/course/talks/talk.ts';
 
 export class PresenterBar {
   readonly page: Page;
@@ -62,6 +62,11 @@ export class PresenterBar {
   async stepTo(talk: Talk, index: number): Promise<void> {
     const { stop, step, phase } = positionsOf(talk)[index]!;
     const shown = talk.stops[stop]!;
+    const left = positionsOf(talk)[index - 1];
+    if (left?.phase === 'after' && questionAt(talk, left)?.experiment) {
+      await this.page.keyboard.press('PageDown');
+      await expect(this.page.getByRole('dialog', { name: 'What if…' })).toBeVisible();
+    }
     if (shown.kind === 'scene' && phase === 'after' && sceneMoves(shown.scene.steps[step]!).length > 0)
       await this.skipToNext();
     else await this.page.keyboard.press('PageDown');

@@ -39,6 +39,7 @@ const inquirySchema = v.object({
   value: v.optional(v.string()),
   commands: v.optional(v.string()),
   isPrice: v.optional(v.boolean()),
+  target: v.optional(v.string()),
   dots: v.optional(v.pipe(dotsSchema, v.minLength(1))),
 });
 

@@ -4,6 +4,7 @@
  */
 
 import type { Micros } from './events.ts';
+import type { Fault } from './faults.ts';
 import type { Setting } from './settings.ts';
 import type { UserAction } from './undo.ts';
 
@@ -52,6 +53,8 @@ export interface Inquiry {
   commands?: string | undefined;
   /** It is about the setting's price, in place of the subject's action. */
   isPrice?: boolean | undefined;
+  /** The host that the subject's fault hits, in place of its own. */
+  target?: string | undefined;
   /** The runs that are being watched. */
   dots?: readonly RunRef[] | undefined;
 }
@@ -106,6 +109,8 @@ export interface Variant {
   runs: Run[];
   /** The services that lacked tasks before the action, and had them without the change. */
   broken: readonly string[];
+  /** The tasks that run before the action, unless the change leaves their places to luck. */
+  placement: readonly { service: string; host: string }[];
 }
 
 export interface Answer {
@@ -148,6 +153,8 @@ export interface Circumstances {
   hosts: readonly string[];
   /** The hosts that the action names. */
   targets: readonly string[];
+  /** The action, if it is one fault of one host. It could then hit another. */
+  fault: Extract<Fault, { machine: string }> | null;
   services: readonly ServiceSettings[];
   /** The first run of the unchanged cluster, which shows what the action affects. */
   run: Run;

@@ -80,7 +80,8 @@ export function onClickerKey(event: KeyboardEvent): void {
   if (event.key === 'Tab') noteTab(event.view);
   const direction = directionOf(event);
   if (direction === null || event.defaultPrevented) return;
-  if (document.querySelector('dialog[open], [role=dialog], [role=menu]')) return;
+  // A dialog takes only the keys of its own window.
+  if ((event.view ?? window).document.querySelector('dialog[open], [role=dialog], [role=menu]')) return;
   const handle = router?.handle ?? dispatchClick;
   if (!handle(direction)) {
     if (!fallbackHandler || usesPageKeys(event.target)) return;

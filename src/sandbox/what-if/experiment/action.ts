@@ -8,6 +8,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import { type Fault, hostsOfFault } from '../../../protocol/faults.ts';
 import type { DirectoryEntry } from '../../../protocol/replay.ts';
 import { fieldsOf, text } from '../../../protocol/untrusted.ts';
+import type { Circumstances } from '../../../protocol/what-if.ts';
 import { SECOND, type Trial } from '../../copy/trial.ts';
 import { isChange } from '../../history/action-log.ts';
 import type { RecordedInput } from '../../simulation/recording.ts';
@@ -56,6 +57,12 @@ export class Action {
       return refers.filter(({ entry }) => entry.kind === 'node').map(({ entry }) => entry.name);
     });
     return [...new Set(names)];
+  }
+
+  /** See `Circumstances`. A container's crash follows its task anyway. */
+  get fault(): Circumstances['fault'] {
+    const input = this.#steps.length === 1 ? this.#steps[0]!.input : null;
+    return input?.kind === 'fault' && 'machine' in input.fault && this.hosts.length === 1 ? input.fault : null;
   }
 
   /** True if it disturbs hosts, links or clients, which can take a while to show. */

@@ -21,7 +21,7 @@ function servicesOf(trial: Trial, leader: string | null): Service[] {
   return listed.map((service) => withDefaults(service)!.body as Service);
 }
 
-export function circumstancesOf(trial: Trial): Omit<Circumstances, 'run' | 'targets'> {
+export function circumstancesOf(trial: Trial): Omit<Circumstances, 'run' | 'targets' | 'fault'> {
   const { world } = trial;
   const snapshot = world.snapshot();
   const { leader, absent } = conditionOf(snapshot);

@@ -16,6 +16,7 @@ import {
   type Run,
   type RunRef,
   type Timing,
+  type Variant,
   type WatchedSpan,
 } from '../../../protocol/what-if.ts';
 import { SECOND, type Trial, type TrialPlatform } from '../../copy/trial.ts';
@@ -65,6 +66,7 @@ interface PreparedVariant {
   action: Action;
   /** The services that the change has broken. */
   broken: string[];
+  placement: Variant['placement'];
   restedFor(run: number): Promise<Rested>;
 }
 
@@ -118,7 +120,7 @@ export class Experiment {
 
   async circumstances(): Promise<Circumstances> {
     const run = await this.#repeat(await leadIn(this.#rested, { variant: 0, run: 0 }), this.#action);
-    return { ...circumstancesOf(this.#rested.copy()), targets: this.#action.hosts, run };
+    return { ...circumstancesOf(this.#rested.copy()), targets: this.#action.hosts, fault: this.#action.fault, run };
   }
 
   /** `onRuns` gets the answer each time that every variant has one more run. Throws `CallError` if a change fails. */
@@ -126,7 +128,7 @@ export class Experiment {
     const variants = await this.#variants(changes);
     const wanted = runs ?? DEFAULT_RUNS;
     const answer: Answer = {
-      variants: variants.map(({ name, timing, broken }) => ({ name, timing, broken, runs: [] })),
+      variants: variants.map(({ name, timing, broken, placement }) => ({ name, timing, broken, placement, runs: [] })),
       runs: wanted,
       wanted,
       wasBusy: this.#wasBusy,
@@ -193,6 +195,7 @@ export class Experiment {
         timing: change.timing ?? 'before',
         action: actions[index]!,
         broken: first.broken.filter((service) => !this.#rested.broken.includes(service)),
+        placement: first.movesTasks ? [] : placementIn(first.trial),
         restedFor: async (run) => {
           const group = first.movesTasks ? Math.floor(run / GROUP) : 0;
           return (groups[group] ??= await aged(group === 0 ? first : await this.#changed(change, group)));
@@ -238,11 +241,10 @@ export class Experiment {
   }
 
   /** For each task on the hosts that the action hits, the name of its service. */
-  #hitIn({ world }: Trial, { hosts }: Action = this.#action): string[] {
-    const running = world
-      .snapshot()
-      .tasks.filter(({ state, desiredState }) => state === 'running' && desiredState === 'running');
-    return running.flatMap(({ machine, serviceName }) => (hosts.includes(machine ?? '') ? serviceName : [])).sort();
+  #hitIn(trial: Trial, { hosts }: Action = this.#action): string[] {
+    return placementIn(trial)
+      .flatMap(({ service, host }) => (hosts.includes(host) ? service : []))
+      .sort();
   }
 
   async #changed(change: Change, group: number): Promise<Changed> {
@@ -287,6 +289,13 @@ export class Experiment {
       ...(error && { error }),
     };
   }
+}
+
+function placementIn({ world }: Trial): Variant['placement'] {
+  return world
+    .snapshot()
+    .tasks.filter(({ state, desiredState }) => state === 'running' && desiredState === 'running')
+    .map(({ serviceName, machine }) => ({ service: serviceName, host: machine ?? '' }));
 }
 
 const isBefore = ({ timing = 'before' }: Change): boolean => timing === 'before';

@@ -18,6 +18,7 @@ import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../../course/ta
 import { hiddenInScene, sceneDrawings } from '../../../course/talks/scene-parts.ts';
 import {
   positionsOf,
+  questionAt,
   sceneStepAt,
   sceneStop,
   TALK_IDS,
@@ -27,6 +28,7 @@ import {
 } from '../../../course/talks/talk.ts';
 import { termsInTalk } from '../../../course/talks/talk-terms.ts';
 import { type Fault, isRaftMove } from '../../../protocol/faults.ts';
+import type { Inquiry } from '../../../protocol/what-if.ts';
 import { type ClickerDirection, onClicker } from '../../actions/clicker.ts';
 import { leaveStory } from '../../actions/follow-request.ts';
 import { holdMessages } from '../../actions/raft-moves.ts';
@@ -43,7 +45,7 @@ import {
 import type { ActivityOf, TalkSource } from '../../state/activity/record.ts';
 import { atActivityEnd, enterActivity } from '../../state/activity/switching.ts';
 import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
-import { closeDialog } from '../../state/dialog.ts';
+import { closeDialog, useDialog } from '../../state/dialog.ts';
 import { choosePanel, closeTab } from '../../state/dock.ts';
 import { showDrawings } from '../../state/drawings.ts';
 import { ensureCluster, isFirstClusterDeferred } from '../../state/first-cluster.ts';
@@ -61,6 +63,7 @@ import { useSettings } from '../../state/settings.ts';
 import { spotlightObjects } from '../../state/spotlight.ts';
 import { noteUserWork } from '../../state/stored-work.ts';
 import { useStories } from '../../state/stories.ts';
+import { openWhatIf } from '../../state/what-if.ts';
 import { call } from '../../state/worker-client.ts';
 import { builtInTalks, sceneWithId } from './catalogue.ts';
 import { onOtherAction, type Playback, playStep, reachStep } from './scene-player.ts';
@@ -79,6 +82,8 @@ export interface PresenterState {
   commandHosts: readonly string[];
   /** Why a link or a scene could not be followed. */
   failure: string | null;
+  /** The experiment that answers this position's question has been opened, so the next click goes on. */
+  hasPassedExperiment: boolean;
   blank: boolean;
   spotlight: boolean;
   /** The speaker has asked for all layers and controls. */
@@ -93,6 +98,7 @@ const initialState: PresenterState = {
   status: 'waiting',
   commandHosts: [],
   failure: null,
+  hasPassedExperiment: false,
   blank: false,
   spotlight: false,
   controls: false,
@@ -104,6 +110,8 @@ const get = usePresenter.getState;
 const set = usePresenter.setState;
 
 export const toggleAllControls = (): void => set({ controls: !get().controls });
+
+export const passExperiment = (): void => set({ hasPassedExperiment: true });
 
 export const isBusy = ({ status }: PresenterState): boolean => status === 'loading' || status === 'playing';
 
@@ -140,6 +148,7 @@ function subscribeAll(): void {
     }),
     onCommandNeedsTime(() => get().status === 'improvising' && onSpeakerActs()),
     usePresenter.subscribe(hideParts),
+    useDialog.subscribe(({ dialog }) => dialog === 'what-if' && passExperiment()),
     useSettings.subscribe(hideParts),
     useLayers.subscribe(hideParts),
     useProjectedTerminal.subscribe(({ isTyping }) => isTyping && leaveSlide()),
@@ -276,7 +285,21 @@ export function hasStep(direction: ClickerDirection): boolean {
   const { talk, positions, at, status } = get();
   if (!talk) return false;
   if (status === 'improvising' || storyStep(direction) !== null) return true;
-  return direction === 'next' ? status === 'playing' || at < positions.length - 1 : at > 0;
+  return direction === 'next' ? status === 'playing' || at < positions.length - 1 || !!dueExperiment(get()) : at > 0;
+}
+
+/** Returns the experiment that the next click opens. In an embed, the clicks belong to a slide deck or to a loop. */
+export function dueExperiment({
+  talk,
+  positions,
+  at,
+  status,
+  failure,
+  hasPassedExperiment,
+}: PresenterState): Inquiry | undefined {
+  const isAnswered = talk !== null && status === 'waiting' && !failure && positions[at]!.phase === 'after';
+  if (!isAnswered || hasPassedExperiment || new URLSearchParams(location.search).has('embed')) return undefined;
+  return questionAt(talk, positions[at]!)?.experiment;
 }
 
 /** Returns the hop of a followed request to which a press leads, or null if the press is for the talk itself. */
@@ -286,7 +309,8 @@ function storyStep(direction: ClickerDirection): number | null {
 
 /**
  * Handles a press of the clicker, and returns false to leave it to others. In order of priority, it steps through a
- * followed request, returns from improvising, steps through or skips the playing step, or moves to the next position.
+ * followed request, returns from improvising, steps through or skips the playing step, opens the answer's
+ * experiment, or moves to the next position.
  */
 function onClick(direction: ClickerDirection): boolean {
   const { talk, at, status } = get();
@@ -294,6 +318,8 @@ function onClick(direction: ClickerDirection): boolean {
   const { time, snapshot } = useCluster.getState();
   const waitsAtCaption = useStories.getState().stepByStep && !time.playing && Boolean(snapshot?.story);
   const storyStepIndex = storyStep(direction);
+  const experiment = direction === 'next' && dueExperiment(get());
+  if (useDialog.getState().dialog === 'what-if') closeDialog();
   if (storyStepIndex !== null) void showStoryStep(storyStepIndex);
   else if (status === 'improvising') {
     if (waitsAtCaption && snapshot?.story?.phase.is !== 'recap') return false;
@@ -302,6 +328,7 @@ function onClick(direction: ClickerDirection): boolean {
     if (waitsAtCaption) playNextCaption();
     else skip.abort();
   } else if (status === 'playing' && waitsAtCaption && showPreviousCaption(stepStartTime)) return true;
+  else if (experiment) openWhatIf(experiment);
   else if (hasStep(direction)) goTo(direction === 'next' ? at + 1 : at - 1, {}, { isWatched: direction === 'next' });
   return true;
 }
@@ -321,7 +348,14 @@ function goTo(at: number, change: Partial<PresenterState> = {}, { isWatched = fa
   stopTyping();
   closeTab();
   const unplayedStatus = stop.kind === 'scene' ? 'loading' : 'waiting';
-  set({ ...change, ...(plays && { commandHosts: [] }), at, status: plays ? 'playing' : unplayedStatus, failure: null });
+  set({
+    ...change,
+    ...(plays && { commandHosts: [] }),
+    at,
+    status: plays ? 'playing' : unplayedStatus,
+    failure: null,
+    hasPassedExperiment: false,
+  });
   showOnStage(stop.kind === 'scene' ? 'scene' : 'slide');
   setPlaying(false);
   runQueue = runQueue.then(stopFollowingRequest);

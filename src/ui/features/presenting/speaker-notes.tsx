@@ -10,7 +10,7 @@ import { listRow } from '../../components/control-classes.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { RightAnswer } from './answers.tsx';
 import { jumpMenuSections } from './destinations.ts';
-import { hasStep, usePresenter } from './presenter-state.ts';
+import { dueExperiment, hasStep, usePresenter } from './presenter-state.ts';
 
 /** Returns the notes for a position of a talk. The notes of a whole scene come with its first step. */
 function notesAt({ stops }: Talk, { stop: index, step }: TalkPosition): string[] {
@@ -67,11 +67,13 @@ export function SpeakerNotes(): JSX.Element {
 
 function CurrentNotes({ talk, at }: { talk: Talk; at: number }): JSX.Element {
   const positions = usePresenter((state) => state.positions);
-  const [position, next] = [positions[at]!, positions[at + 1]];
+  const position = positions[at]!;
   const { title, minutes } = talk.stops[position.stop]!;
   // The notes and the answer are about the scene's own cluster.
   const isImprovising = usePresenter(({ status }) => status === 'improvising');
   const predict = !isImprovising && questionAt(talk, position);
+  const opensExperiment = usePresenter((state) => dueExperiment(state) !== undefined);
+  const next = opensExperiment ? t`Next: the experiment` : nextText(talk, position, positions[at + 1]);
   const notes = isImprovising ? [] : notesAt(talk, position);
   return (
     <div className="mb-5 space-y-3">
@@ -90,7 +92,7 @@ function CurrentNotes({ talk, at }: { talk: Talk; at: number }): JSX.Element {
       {[...notes.entries()].map(([index, note]) => (
         <p key={index}>{note}</p>
       ))}
-      <p className="text-t2">{isImprovising ? t`Page Down returns to the scene.` : nextText(talk, position, next)}</p>
+      <p className="text-t2">{isImprovising ? t`Page Down returns to the scene.` : next}</p>
       <p className="flex gap-3">
         <Button size="large" disabled={!hasStep('back')} onClick={() => dispatchClick('back')}>{t`Back`}</Button>
         <Button size="large" disabled={!hasStep('next')} onClick={() => dispatchClick('next')}>{t`Next step`}</Button>

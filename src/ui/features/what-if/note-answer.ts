@@ -5,8 +5,8 @@ import type { Verdict } from './verdict.ts';
 
 /** A question with a cluster or an action of its own is no part of the lecture's history. */
 export async function noteAnswer(inquiry: Inquiry, title: string, { headline, rest }: Verdict): Promise<void> {
-  const { subject, isPrice, setting, value } = inquiry;
-  if (subject?.is !== 'history' || isPrice) return;
+  const { subject, isPrice, target, setting, value } = inquiry;
+  if (subject?.is !== 'history' || isPrice || target) return;
   const { actions } = await call({ call: 'what-if-actions' });
   const action = actions.find(({ subject: { from, to } }) => from < subject.to && to > subject.from);
   if (!action) return;

@@ -8,6 +8,7 @@ import { sampledRuns, sampleOf } from '../../../diagnosis/what-if/differences.ts
 import { medianIndex } from '../../../lib/statistics.ts';
 import {
   type Answer,
+  type Circumstances,
   COMMANDS,
   DEFAULT_RUNS,
   type Inquiry,
@@ -28,6 +29,7 @@ import { Tag } from '../../components/tag.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { changeInquiry } from '../../state/what-if.ts';
 import { call, hasOwnWorker } from '../../state/worker-client.ts';
+import { linesText } from './action-words.ts';
 import { chartedMeasures } from './answer-words.ts';
 import { Chart } from './chart.tsx';
 import { CommandsForm, linesOf } from './commands-form.tsx';
@@ -35,6 +37,7 @@ import { makeChange } from './make-change.ts';
 import { noteAnswer } from './note-answer.ts';
 import { type Offer, offersFor } from './offers.ts';
 import { ExportButtons, Footer, Header, Headline, Progress, SHEET, Word } from './parts.tsx';
+import { hostRunning, linesHitting } from './retarget.ts';
 import { ask, useWork, type Work } from './use-work.ts';
 import { type Verdict, verdictOf } from './verdict.ts';
 import { Watch } from './watch.tsx';
@@ -59,6 +62,7 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
   const offer = isOwn ? undefined : offerNamed(offers, inquiry.setting);
   const choice = offer?.choices.find(({ value }) => value === inquiry.value) ?? offer?.choices[0];
   const price = inquiry.isPrice ? offer?.price : undefined;
+  const retargeted = circumstances.value ? linesHitting(inquiry.target, circumstances.value) : undefined;
   const typed = inquiry.setting === COMMANDS ? linesOf(inquiry.commands ?? '') : [];
   const timing = (inquiry.setting === COMMANDS && TIMINGS.find((one) => one === inquiry.value)) || 'before';
   const lines = choice?.lines ?? typed;
@@ -67,13 +71,13 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
   const question: Question = {
     subject,
     changes: lines.length > 0 ? [{ name: labels[1]!, lines, timing }] : [],
-    instead: price?.lines,
+    instead: price?.lines ?? retargeted,
   };
   const isReady = circumstances.value !== null && (inquiry.setting !== COMMANDS || lines.length > 0);
   const work = useWork<Answer>(isReady ? JSON.stringify(question) : null, (report) => ask(question, report));
   const answer = work.value;
   const verdict = answer && work.state === 'done' ? verdictOf(answer) : null;
-  const when = price?.when ?? ownWhen;
+  const when = price?.when ?? (retargeted ? linesText(retargeted) : ownWhen);
   const revise = (change: Inquiry): void => changeInquiry({ ...inquiry, subject, ...change });
   const watch = hasOwnWorker() && work.state !== 'running' ? (dots: RunRef[]) => revise({ dots }) : null;
 
@@ -104,7 +108,8 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
     );
   }
 
-  const choose = (setting: string): void => changeInquiry({ subject, setting, commands: inquiry.commands });
+  const choose = (setting: string): void =>
+    changeInquiry({ subject, setting, commands: inquiry.commands, target: inquiry.target });
   const settings = settingsMenu(offers, offer?.id ?? inquiry.setting, choose);
   const action = price ? when : <Word sections={others}>{when}</Word>;
   const sentence = (): JSX.Element => {
@@ -214,6 +219,14 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
                 {t`What does it cost?`}
               </Button>
             )}
+            {circumstances.value && (
+              <RetargetButton
+                answer={answer}
+                verdict={verdict}
+                circumstances={circumstances.value}
+                onChoose={(target) => revise({ target })}
+              />
+            )}
             {subject.is === 'history' && lines.length > 0 && timing === 'before' && (
               <Button data-not-pictured size="large" onClick={() => makeChange(lines)}>{t`Make this change`}</Button>
             )}
@@ -309,6 +322,28 @@ function Status({
   if (work.state === 'failed') return <Headline isFailure text={t`This could not be tried.`} rest="" />;
   if (work.state === 'cancelled') return <Headline text={t`Cancelled.`} rest={t`An answer needs all runs.`} />;
   return <Headline text={t`Running…`} rest={about} />;
+}
+
+/** Offers to ask again with the fault on a host that runs the service that it has missed. */
+function RetargetButton(props: {
+  answer: Answer;
+  verdict: Verdict;
+  circumstances: Circumstances;
+  onChoose(target: string): void;
+}): JSX.Element | null {
+  const [service] = props.verdict.missed;
+  const host = service && hostRunning(service, props.answer, props.circumstances);
+  if (!host || !linesHitting(host, props.circumstances)) return null;
+  return (
+    <Button
+      data-not-pictured
+      size="large"
+      tooltip={t`With the change, ${host} runs a task of ${service}`}
+      onClick={() => props.onChoose(host)}
+    >
+      {t`Let the fault hit ${host}`}
+    </Button>
+  );
 }
 
 function Caveats({ notes }: { notes: readonly string[] }): JSX.Element | null {

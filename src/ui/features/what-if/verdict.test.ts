@@ -31,6 +31,7 @@ function answerOf(usual: Partial<Run>, changed: (index: number) => Partial<Run>,
     name: '',
     timing: 'before',
     broken: [],
+    placement: [],
     runs: Array.from({ length: RUNS }, (_, index) => ({ ...HEALTHY, ...run(index) })),
   });
   return {

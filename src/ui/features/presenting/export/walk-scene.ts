@@ -12,7 +12,7 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { nextFrame } from '../../../state/first-paint.ts';
 import { useStories } from '../../../state/stories.ts';
 import { untilPainted } from '../../../views/shared/painted.ts';
-import { beginTalk, isBusy, usePresenter } from '../presenter-state.ts';
+import { beginTalk, isBusy, passExperiment, usePresenter } from '../presenter-state.ts';
 import { setTimeDriver } from '../scene-player.ts';
 import { showStoryStep } from '../scene-story.ts';
 
@@ -42,6 +42,7 @@ export async function walkScene({ signal, onProgress }: ExportJob, { holdStill, 
     get().talk === talk && get().at === expectedIndex && get().status !== 'improvising';
   // Advances to the position `at` by simulating a click. If `isPlayed` is false, a second click skips the animation.
   const moveTo = async (at: number, isPlayed = false): Promise<void> => {
+    passExperiment();
     if (at === firstIndex) beginTalk(talk!, stop);
     else dispatchClick('next');
     expectedIndex = at;
