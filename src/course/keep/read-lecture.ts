@@ -1,8 +1,9 @@
 /** Turns a saved history into the chapters of a lesson. README.md has the design. */
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { deepEqual } from '../../lib/deep-equal.ts';
+import type { TraceEvent } from '../../protocol/events.ts';
 import type { Lecture, Opening } from '../../protocol/kept-lecture.ts';
-import { type Decisions, LEADER, PLACEMENT, SUCCESSION } from '../../protocol/replay.ts';
+import { type Decisions, DOWN_AT, LEADER, PLACEMENT, SUCCESSION } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import { countUserInputs } from '../../sandbox/history/ambient-clients.ts';
 import { TimeTravel } from '../../sandbox/history/time-travel.ts';
@@ -43,6 +44,7 @@ export async function readLecture(
   const decisions = decisionsOf(
     world,
     chapters.flatMap(({ moves }) => moves),
+    observed.flatMap(({ events }) => events),
   );
   const opening = isNamed
     ? { start: start.name, decisions }
@@ -51,12 +53,11 @@ export async function readLecture(
   return { opening, chapters, actions: count, end: clusterStateOf(world), unsteady };
 }
 
-function decisionsOf(world: World, moves: readonly string[]): Decisions {
+function decisionsOf(world: World, moves: readonly string[], events: readonly TraceEvent[]): Decisions {
   const { [LEADER]: wins = {}, [PLACEMENT]: placement = {} } = world.decisions();
-  const leaders = Object.entries(wins)
+  const elections = Object.entries(wins)
     .flatMap(([host, times]) => times.map((at) => ({ host, at: Number(at) })))
-    .sort((a, b) => a.at - b.at)
-    .map(({ host }) => host);
+    .sort((a, b) => a.at - b.at);
   // A global service's tasks have no slot, and no choice of host.
   const slots = Object.entries(placement)
     .filter(([task]) => !task.endsWith('.0'))
@@ -65,9 +66,26 @@ function decisionsOf(world: World, moves: readonly string[]): Decisions {
   const words = new Set(moves.flatMap((move) => move.match(/\b(?!\d{3}\b)[0-9a-z]{3,}\b/g) ?? []));
   return {
     ...world.decisionsBehind([...words]),
-    [SUCCESSION]: { leaders },
+    [SUCCESSION]: { leaders: elections.map(({ host }) => host), ...downAtElections(events, elections) },
     [PLACEMENT]: Object.fromEntries(slots),
   };
+}
+
+/** An entry that a new leader commits for an earlier one has no event. It shows when its node is Ready again. */
+function downAtElections(
+  events: readonly TraceEvent[],
+  elections: readonly { at: number }[],
+): Record<string, string[]> {
+  const states = new Map<string, string>();
+  const down: Record<string, string[]> = {};
+  for (const event of events) {
+    if (event.kind !== 'node.state' || event.data.hostname === null) continue;
+    const { hostname, from, state } = event.data;
+    if (from === 'down' && states.get(hostname) !== 'down')
+      (down[DOWN_AT + elections.filter(({ at }) => at * 1000 <= event.at).length] ??= []).push(hostname);
+    states.set(hostname, state);
+  }
+  return down;
 }
 
 async function savedOpening(

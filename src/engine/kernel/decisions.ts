@@ -8,13 +8,15 @@
  * is steered by losing votes for other candidates. It ends at the saved moment.
  *
  * A lesson that was kept from a lecture runs at the student's pace, so it names only the order of its leaders. The next
- * of them, the favourite, gets the shortest election timeout.
+ * of them, the favourite, gets the shortest election timeout. The lesson also decides the two races around an election that
+ * move tasks: which nodes a leader without a majority still marks Down, and which register first with the next.
  */
 
 import { cached } from '../../lib/cached.ts';
 import type { Micros } from '../../protocol/events.ts';
 import {
   type Decisions,
+  DOWN_AT,
   LEADER,
   MAX_DECISIONS,
   MAX_DRAW_POSITION,
@@ -102,6 +104,13 @@ export class DecisionLog {
   /** The host that should win the next election, if a lesson names one. */
   get favourite(): Value | undefined {
     return this.state.steering?.[SUCCESSION]?.leaders?.[this.state.succession?.past ?? 0];
+  }
+
+  /** In a lesson, the hosts that the class's present leader found marked Down by an entry from before its election. */
+  get downAtElection(): readonly Value[] {
+    const { steering, succession } = this.state;
+    const wins = this.count(LEADER);
+    return (wins === succession?.past && steering?.[SUCCESSION]?.[DOWN_AT + wins]) || [];
   }
 
   get favouriteDueAt(): Micros | undefined {

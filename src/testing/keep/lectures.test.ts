@@ -34,5 +34,24 @@ test.each(Object.entries(LECTURES))('the lecture %s', async (_name, lecture) => 
   expect(source).not.toContain('docker x');
   // A student gets the lesson from a link, and reads each step before acting.
   const linked = readMarkdownLesson(withoutDerived(source), '');
-  expect(differingNames(kept.end, await endAtStudentPace(linked, 13.7), kept.unsteady)).toEqual([]);
+  for (const pace of [3.3, 13.7])
+    expect(differingNames(kept.end, await endAtStudentPace(linked, pace), kept.unsteady), `${pace} s`).toEqual([]);
 });
+
+// A second manager's loss is a race of timers, and so is the order in which the nodes find the next leader.
+test.each([0, 2.5, 7])(
+  'a lost and regained quorum ends the same at any pace (%d s of talk)',
+  { tags: ['long'] },
+  async (talk) => {
+    const teacher = await Teacher.at('first-swarm');
+    await teacher.type('docker-machine kill node1', 70 + talk, 'node2');
+    const [leader, other] =
+      (await teacher.snapshot()).quorum!.leader === 'node2' ? ['node2', 'node3'] : ['node3', 'node2'];
+    await teacher.type(`docker-machine kill ${other}`, 50, leader);
+    await teacher.type(`docker-machine start ${other}`, 50);
+    const { replay, lesson, lecture } = await teacher.keep();
+    expect(replay.difference).toBeNull();
+    for (const pace of [1, 3.3, 6.1, 8.9])
+      expect(differingNames(lecture.end, await endAtStudentPace(lesson, pace)), `${pace} s`).toEqual([]);
+  },
+);

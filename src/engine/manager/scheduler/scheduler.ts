@@ -38,6 +38,8 @@ const DEBOUNCE: Micros = milliseconds(50);
 const MAX_LATENCY: Micros = seconds(1);
 /** How long a failure counts against a node. */
 const MONITOR_FAILURES: Micros = seconds(5 * 60);
+/** An agent finds a new leader within this time. */
+const REGISTRATION_WAIT: Micros = seconds(15);
 /** How many node comparisons are traced per turn. Beyond that, decisions are traced without detail. */
 const TRACED_COMPARISONS = 20_000;
 /** The base that packs the three ranking criteria into one number. Task counts stay below it. */
@@ -390,10 +392,25 @@ export class Scheduler implements Subsystem<SchedulerState> {
     for (const task of group.tasks.toReversed()) {
       const host = this.context.decisions.expected(PLACEMENT, slotName(task));
       const info = host && nodes.find((one) => hostname(one) === host && group.pipeline.firstRejection(one) === null);
-      if (!info) continue;
+      if (!info && !nodes.some((one) => hostname(one) === host && this.waitsFor(one, task))) continue;
       group.tasks.splice(group.tasks.indexOf(task), 1);
-      this.decide(transaction, group, task, info, nodes);
+      if (info) this.decide(transaction, group, task, info, nodes);
     }
+  }
+
+  /**
+   * Simplified: after an election the nodes register in any order, so a kept lesson's task waits a little for the node
+   * that it had in class. Returns true if it does, and sets the timer for giving up.
+   */
+  private waitsFor(info: NodeInfo, task: Task): boolean {
+    const { context } = this;
+    const { isLesson, downAtElection } = context.decisions;
+    const { state } = info.node.status;
+    const isExpected = state === 'unknown' || (state === 'down' && downAtElection.includes(hostname(info)));
+    const left = Math.min(REGISTRATION_WAIT, task.status.timestamp + REGISTRATION_WAIT - context.wallClock);
+    if (!isLesson || !isExpected || left <= 0) return false;
+    context.schedule(this.name, left, 'debounce');
+    return true;
   }
 
   /**
