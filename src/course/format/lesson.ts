@@ -9,7 +9,7 @@ import type { Inquiry } from '../../protocol/what-if.ts';
 import { type Block, plainText } from './blocks.ts';
 import type { Check } from './check.ts';
 import { type Move, parseMove } from './move.ts';
-import type { PagePart, RequestedDrawings } from './page-parts.ts';
+import type { PagePart, RequestedDrawings, RequestedLayers } from './page-parts.ts';
 
 export type LessonView = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
 
@@ -101,6 +101,8 @@ export interface Step {
   spotlight?: readonly string[];
   /** The explanatory drawings that the step opens or highlights. */
   draw?: RequestedDrawings;
+  /** Sets switches of the Overview's layers for this step. */
+  layers?: RequestedLayers;
   /** Animates the path of the step's request without a click. See `request-to-follow.ts`. */
   follow?: boolean;
   /** In a scene, the lines of output that contain this text are marked beside the answer. */

@@ -14,6 +14,8 @@ export const PART_OF_LAYER = {
 } as const;
 export type Layer = keyof typeof PART_OF_LAYER;
 export const SWITCHED_LAYERS = Object.keys(PART_OF_LAYER) as Layer[];
+/** The switches that a step sets. */
+export type RequestedLayers = Partial<Record<Layer, 'on' | 'off'>>;
 
 const CONTROLS = [
   'faults',

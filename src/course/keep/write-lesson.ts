@@ -6,7 +6,7 @@ import { splitCode } from '../format/blocks.ts';
 import { writeDecisions } from '../format/markdown/decisions.ts';
 import { OUTPUT, RECAP_MARK } from '../format/markdown/derived-parts.ts';
 import { actionLines, fenced, oneLine, paragraph, tabNameOf, yaml } from '../format/markdown/write-markdown.ts';
-import { LAYERS, PART_OF_LAYER, SWITCHED_LAYERS } from '../format/page-parts.ts';
+import { type Layer, type RequestedLayers, SWITCHED_LAYERS } from '../format/page-parts.ts';
 
 /** A question's wrong answers are the teacher's, and its right one is what happened. */
 export interface Prediction {
@@ -67,7 +67,8 @@ export function writeKeptLesson({ id, title, opening, chapters }: KeptLesson): s
 
 function settingsOf({ form, shown, follows, url, moves }: KeptChapter, view: string | undefined): string | null {
   const hasCommand = form === 'exercise' || moves.some((move) => /^[\w-]+: /.test(move));
-  const { show, hide } = layersOf(shown);
+  // Whoever solves an exercise must see all of the cluster.
+  const layers = layersOf(shown && form === 'exercise' ? { ...shown, off: [] } : shown);
   const settings = {
     ...(form === 'exercise' && { kind: 'challenge' }),
     ...(tabNameOf(view) && { view: tabNameOf(view) }),
@@ -75,27 +76,29 @@ function settingsOf({ form, shown, follows, url, moves }: KeptChapter, view: str
     ...(!hasCommand && { panels: ['terminal'] }),
     ...(url && url.length <= MAX_NAME && { url }),
     ...(follows && form !== 'exercise' && { follow: true }),
-    show: [...show, 'caption'],
-    ...(hide.length > 0 && { hide }),
+    ...(Object.keys(layers).length > 0 && { layers }),
+    show: ['caption'],
   };
   return yaml(settings);
 }
 
-/** A lesson's word for a layer covers several switches. It is hidden only if all of them were off. */
-export function layersOf(shown: ShownNote | null): Record<'show' | 'hide', string[]> {
-  const { on = [], off = [] } = shown ?? {};
-  const switchesOf = (part: string): string[] => SWITCHED_LAYERS.filter((layer) => PART_OF_LAYER[layer] === part);
-  return {
-    show: LAYERS.filter((part) => switchesOf(part).some((layer) => on.includes(layer))),
-    hide: LAYERS.filter((part) => switchesOf(part).every((layer) => off.includes(layer))),
-  };
+/** The switches that the teacher had set. */
+export function layersOf(shown: ShownNote | null): RequestedLayers {
+  const modeOf = (layer: Layer) => (['on', 'off'] as const).find((mode) => shown?.[mode].includes(layer));
+  return Object.fromEntries(SWITCHED_LAYERS.flatMap((layer) => (modeOf(layer) ? [[layer, modeOf(layer)]] : [])));
 }
 
 function bodyOf(chapter: KeptChapter, { recap, commands, tried }: ChapterResult): string[] {
   const { form, moves, prediction, asked } = chapter;
   const words = chapter.words.split(/\n\s*\n/).flatMap((text) => (text.trim() ? prose(text) : []));
   const goals = tried && tried.fault === null ? [fenced('goals', yaml(tried.goals))] : [];
-  if (asked) return [...words, predict(prediction, [asked.answer[0] ?? '', asked.answer.slice(1).join(' ')], asked)];
+  if (asked)
+    return [
+      ...words,
+      // The question only says "these commands".
+      ...(asked.commands ? [fenced('text', withoutFences(asked.commands.trim().split('\n')))] : []),
+      predict(prediction, [asked.answer[0] ?? '', asked.answer.slice(1).join(' ')], asked),
+    ];
   if (form === 'prediction')
     return [...words, predict(prediction, answerOf({ recap, commands })), ...actions('do', moves), ...goals];
   if (form === 'exercise')
@@ -145,9 +148,12 @@ function predict({ question, wrong }: Prediction, [lead, rest]: ChapterResult['r
 
 function outputOf(commands: ChapterResult['commands']): string[] {
   const lines = transcriptOf(commands.filter(({ output }) => output.some((line) => line.trim() !== '')));
-  // A line of output must not close the block.
-  return lines.length > 0 ? [fenced(OUTPUT, lines.map((line) => line.replace(/^(\s*)```/, "$1'''")).join('\n'))] : [];
+  return lines.length > 0 ? [fenced(OUTPUT, withoutFences(lines))] : [];
 }
+
+/** A line must not close its block. */
+const withoutFences = (lines: readonly string[]): string =>
+  lines.map((line) => line.replace(/^(\s*)```/, "$1'''")).join('\n');
 
 /** The commands as a terminal shows them, with long output shortened. */
 export function transcriptOf(commands: ChapterResult['commands']): string[] {

@@ -8,7 +8,15 @@ import { isRaftMove } from '../../protocol/faults.ts';
 import { type Check, leafChecksOf } from '../format/check.ts';
 import { asksForHistory, buttonsOf, type Lesson, movesOf, type Step, solutionOf } from '../format/lesson.ts';
 import { type Move, parseMove } from '../format/move.ts';
-import { DRAWING_LAYERS, DRAWINGS, LAYERS, PAGE_PARTS, type PagePart } from '../format/page-parts.ts';
+import {
+  DRAWING_LAYERS,
+  DRAWINGS,
+  LAYERS,
+  PAGE_PARTS,
+  PART_OF_LAYER,
+  type PagePart,
+  SWITCHED_LAYERS,
+} from '../format/page-parts.ts';
 import { hasKnownLanguage, namedParts } from './named-parts.ts';
 
 /** The parts that a challenge shows. It may be solved in any way, so the learner can see all and start a node. */
@@ -78,13 +86,14 @@ function neededParts(step: Step, networks: readonly string[]): PagePart[] {
 const partsIf = (condition: boolean, ...parts: PagePart[]): PagePart[] => (condition ? parts : []);
 
 function usesCluster(step: Step): boolean {
-  const { goals, kind, view, panels, url, spotlight, draw, follow } = step;
-  return movesOf(step).length > 0 || [goals, kind, view, panels, url, spotlight, draw, follow].some(Boolean);
+  const { goals, kind, view, panels, url, spotlight, draw, layers, follow } = step;
+  return movesOf(step).length > 0 || [goals, kind, view, panels, url, spotlight, draw, layers, follow].some(Boolean);
 }
 
-function settingParts({ panels = [], url, time, draw = {}, follow = false }: Step): PagePart[] {
+function settingParts({ panels = [], url, time, draw = {}, layers = {}, follow = false }: Step): PagePart[] {
   return [
     ...DRAWINGS.flatMap((name) => (name in draw ? DRAWING_LAYERS[name] : [])),
+    ...SWITCHED_LAYERS.flatMap((layer) => partsIf(layers[layer] === 'on', PART_OF_LAYER[layer])),
     ...partsIf(asksForHistory(panels), 'history'),
     ...partsIf(panels.includes('terminal'), 'tasks', 'managers'),
     ...partsIf(panels.includes('browser') || url !== undefined || follow, 'tasks', 'network'),

@@ -92,7 +92,7 @@ test('clicks, the Browser, a followed request, the view and a What if', async ()
   ]);
   await teacher.call({ call: 'follow', request: { flow: result!.flow, sentAt } });
   await teacher.call({ call: 'seek-story', ms: null });
-  await teacher.call({ call: 'note', note: { is: 'shown', view: 'raft', on: ['managers'], off: [] } });
+  await teacher.call({ call: 'note', note: { is: 'shown', view: 'raft', on: ['gossip'], off: ['volumes'] } });
   await teacher.call({ call: 'fault', fault: { kind: 'power-off', machine: 'node1' } });
   const actedAt = (await teacher.snapshot()).now;
   await teacher.talk(600);
@@ -112,7 +112,7 @@ test('clicks, the Browser, a followed request, the view and a What if', async ()
   const [, browser, request, failure, whatIf] = kept.lesson.steps;
   expect(browser!.url).toBe('http://node2/');
   expect([request!.follow, buttonsOf(request!)[0]]).toEqual([true, { kind: 'request', host: 'node4', port: 80 }]);
-  expect(failure).toMatchObject({ view: 'raft', show: ['managers', 'caption'] });
+  expect(failure).toMatchObject({ view: 'raft', layers: { gossip: 'on', volumes: 'off' } });
   expect(whatIf!.predict).toMatchObject({ because: 'By far.', experiment: { setting: 'heartbeat', value: '1' } });
   // The ten minutes of talking are left out.
   expect(kept.replay.chapters.at(-1)!.ended.at).toBeLessThan(180e6);

@@ -4,7 +4,7 @@
  */
 import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
-import type { Layer } from '../../course/format/page-parts.ts';
+import type { Layer, RequestedLayers } from '../../course/format/page-parts.ts';
 import { useActivity } from './activity/activity.ts';
 import { usesBrowserHistory } from './activity/first-record.ts';
 import { useCluster } from './cluster-store.ts';
@@ -34,6 +34,8 @@ interface LayerState extends Pick<LayerInputs, 'modes' | 'topical' | 'topicalFoc
   isProjected: boolean;
   /** The switches that the user or a link has set. */
   choices: Record<Screen, Partial<LayerModes>>;
+  /** The switches that the step of a lesson or a scene has set. The user's come before them. */
+  requested: RequestedLayers;
   /** False where the switches do not apply. A lesson decides itself, and compared sides must look alike. */
   canSwitch: boolean;
   shown: readonly Layer[];
@@ -44,6 +46,7 @@ interface LayerState extends Pick<LayerInputs, 'modes' | 'topical' | 'topicalFoc
 export const useLayers = create<LayerState>()(() => ({
   isProjected: false,
   choices: { page: {}, projector: {} },
+  requested: {},
   canSwitch: true,
   modes: DEFAULT_MODES.page,
   topical: [],
@@ -61,12 +64,16 @@ const keptIfEqual = <Value>(before: Value, value: Value): Value => (shallow(befo
 
 function update(change: Partial<LayerState> = {}): void {
   const before = useLayers.getState();
-  const { choices, topical, topicalFocus, scripted } = { ...before, ...change };
+  const { choices, requested, topical, topicalFocus, scripted } = { ...before, ...change };
   const isComparing = useComparison.getState().active !== null;
   const isProjected = useProjectedTerminal.getState().isShown && !isComparing;
   const canSwitch = !isComparing && !['lesson', 'homework'].includes(useActivity.getState().activity.kind);
   const screen = screenOf({ isProjected });
-  const modes = keptIfEqual(before.modes, { ...DEFAULT_MODES[screen], ...(canSwitch && choices[screen]) });
+  const modes = keptIfEqual(before.modes, {
+    ...DEFAULT_MODES[screen],
+    ...requested,
+    ...(canSwitch && choices[screen]),
+  });
   const inputs: LayerInputs = {
     modes,
     topical,
@@ -78,7 +85,7 @@ function update(change: Partial<LayerState> = {}): void {
   };
   const shown = keptIfEqual(before.shown, shownLayers(inputs));
   const focus = keptIfEqual(before.focus, focusWithin(inputs));
-  const state = { isProjected, choices, canSwitch, modes, topical, topicalFocus, scripted, shown, focus };
+  const state = { isProjected, choices, requested, canSwitch, modes, topical, topicalFocus, scripted, shown, focus };
   if (!shallow(before, state)) useLayers.setState(state);
 }
 
@@ -109,6 +116,9 @@ export function switchLayer(layer: Layer): void {
 
 export const noteTopicalLayers = (topical: readonly Layer[], topicalFocus: LayerFocus): void =>
   update({ topical, topicalFocus });
+
+export const requestLayers = (requested: RequestedLayers = {}): void =>
+  update({ requested: keptIfEqual(useLayers.getState().requested, requested) });
 
 export const scriptLayers = (scripted: readonly Layer[] | null): void =>
   update({ scripted: keptIfEqual(useLayers.getState().scripted, scripted) });

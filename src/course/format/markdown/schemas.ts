@@ -17,7 +17,7 @@ import {
   text,
 } from '../lesson-schema.ts';
 import { isMove, parseMove } from '../move.ts';
-import { DRAWINGS, PAGE_PARTS, type RequestedDrawings } from '../page-parts.ts';
+import { DRAWINGS, PAGE_PARTS, type RequestedDrawings, SWITCHED_LAYERS } from '../page-parts.ts';
 import { decisionsSchema } from './decisions.ts';
 
 const MAX_LIST = 40;
@@ -161,6 +161,7 @@ export const stepSettingsSchema = v.strictObject({
   time: v.optional(v.picklist(['running', 'paused', 'steps', 'decisions'])),
   spotlight: v.optional(list(name, MAX_LIST)),
   draw: v.optional(drawings),
+  layers: v.optional(v.record(v.picklist(SWITCHED_LAYERS), v.picklist(['on', 'off']))),
   follow: v.optional(v.boolean()),
   mark: v.optional(name),
   show: pageParts,

@@ -82,6 +82,7 @@ export function ChapterPage({ draft, chapter, exits }: Props): JSX.Element {
           <ChapterPicture link={replayed.link} chapter={chapter} replayed={pictured} plays={plays} />
         )}
       </div>
+      {isTicked && asked?.commands && <Transcript chapter={chapter} result={result} />}
       {isTicked && (asked || form === 'prediction') ? (
         <PredictionFields
           chapter={chapter}
@@ -135,6 +136,7 @@ function Transcript({
     const output = outputs[0]?.command === move.command ? outputs.shift()!.output : [];
     return transcriptOf([{ ...move, output }]);
   });
+  lines.push(...(chapter.asked?.commands?.trim().split('\n') ?? []));
   if (lines.length === 0) return null;
   return (
     <CommandBlock

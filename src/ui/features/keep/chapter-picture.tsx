@@ -57,15 +57,24 @@ function cueOf(
   { began, ended, recaps }: ReplayedChapter,
   isPlayed: boolean,
 ): FigureCue {
-  const { hide } = layersOf(shown);
-  const isShown = (part: PagePart): boolean =>
-    (SHOWN.includes(part) && !hide.includes(part)) || (isPlayed && part === 'caption');
+  const layers = layersOf(shown);
+  const isShown = (part: PagePart): boolean => SHOWN.includes(part) || (isPlayed && part === 'caption');
   const view = (shown?.view ?? 'cluster') as LessonView;
   const request = follows ? recaps.at(-1)?.typedRequest?.ref : undefined;
   return {
     swarmscope: 'cue',
     scene: {
-      settings: { view, panels: [], rows: null, host: null, url: null, spotlight: [], draw: undefined, snippets: [] },
+      settings: {
+        view,
+        panels: [],
+        rows: null,
+        host: null,
+        url: null,
+        spotlight: [],
+        draw: undefined,
+        layers,
+        snippets: [],
+      },
       hidden: PAGE_PARTS.filter((part) => !isShown(part)),
       subject: { names: [] },
       moments: { began, opened: began, acted: ended, ended },

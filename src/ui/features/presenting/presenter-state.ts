@@ -53,7 +53,7 @@ import { isFollowing } from '../../state/followed.ts';
 import { clearStage, drawRequestsFrom, showOnStage, useGuide } from '../../state/guide.ts';
 import { hidePageParts, useHiddenParts } from '../../state/hidden-parts.ts';
 import { USUAL_LAYERS } from '../../state/layer-modes.ts';
-import { scriptLayers, useLayers } from '../../state/layers.ts';
+import { requestLayers, scriptLayers, useLayers } from '../../state/layers.ts';
 import { pinControls } from '../../state/on-demand-controls.ts';
 import { onCommandNeedsTime } from '../../state/paused-commands.ts';
 import { limitTerms } from '../../state/pending-terms.ts';
@@ -185,6 +185,7 @@ function endTalk(): Promise<void> {
   pinControls([]);
   forgetPlace();
   showDrawings();
+  requestLayers();
   set(initialState);
   projectStep(null, null);
   limitTerms(null);
@@ -463,6 +464,7 @@ function showView(scene: Scene, { step, phase }: TalkPosition): void {
   chooseRaftPanel(raftPanel);
   spotlightObjects(scene.steps[step]!.spotlight ?? []);
   showDrawings(sceneDrawings(scene, { step, phase }));
+  requestLayers(scene.steps[step]!.layers);
 }
 
 /** On a projector, a scene takes these away. Its other controls appear on demand, as they do without a scene. */

@@ -79,9 +79,7 @@ function leaveByClicker(event: KeyboardEvent): void {
 
 function Pages({ inquiry }: { inquiry: Inquiry }): JSX.Element {
   const hasCluster = useCluster(({ snapshot, isRecorded }) => snapshot !== null && !isRecorded);
-  const listed = useWork(hasCluster ? 'actions' : null, async () =>
-    isSolvingExercise() ? [] : (await call({ call: 'what-if-actions' })).actions,
-  );
+  const listed = useWork(hasCluster ? 'actions' : null, () => offeredActions(inquiry));
   const actions = listed.value;
   const latest = inquiry.subject ? undefined : actions?.[0]?.subject;
   // A link must name the action.
@@ -101,6 +99,14 @@ function Pages({ inquiry }: { inquiry: Inquiry }): JSX.Element {
   }
   const asked = ready && !inquiry.setting ? { ...inquiry, setting: ready.setting, value: ready.value } : inquiry;
   return <QuestionPage inquiry={asked} subject={subject} when={when} others={others} />;
+}
+
+/** The history would give an exercise away. But a lesson's own experiment can be about the latest action. */
+async function offeredActions({ subject, setting = MANAGERS_TABLE }: Inquiry): Promise<readonly Repeatable[]> {
+  const { actions } = await call({ call: 'what-if-actions' });
+  if (!isSolvingExercise()) return actions;
+  const isAboutLatest = (subject?.is ?? 'history') === 'history' && setting !== MANAGERS_TABLE;
+  return isAboutLatest && useCluster.getState().withheld === null ? actions.slice(0, 1) : [];
 }
 
 function whenText(

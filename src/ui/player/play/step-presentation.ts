@@ -9,6 +9,7 @@ import { endStepArrangement } from '../../state/dock.ts';
 import { showDrawings } from '../../state/drawings.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { offerSnippets } from '../../state/guide.ts';
+import { requestLayers } from '../../state/layers.ts';
 import { onCommandNeedsTime } from '../../state/paused-commands.ts';
 import { requestPanels } from '../../state/requested-panels.ts';
 import { spotlightStep } from '../../state/spotlight.ts';
@@ -30,6 +31,7 @@ export function applyStepSettings(settings: StepSettings): void {
   cluster.setView(view);
   spotlightStep(spotlight);
   showDrawings(settings.draw);
+  requestLayers(settings.layers);
   offerSnippets(settings.snippets);
   openStepPanels(settings);
   if (url !== null) requestBrowserPage(url);
@@ -74,6 +76,7 @@ export function releaseTimeInFreePlay(): void {
 export function clearStepSettings(): void {
   spotlightStep([]);
   showDrawings();
+  requestLayers();
   offerSnippets([]);
   endStepArrangement();
   requestPanels(null);

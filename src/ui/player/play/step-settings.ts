@@ -13,6 +13,7 @@ export interface StepSettings {
   url: string | null;
   spotlight: readonly string[];
   draw: Step['draw'];
+  layers: Step['layers'];
   snippets: readonly string[];
 }
 
@@ -35,6 +36,7 @@ export function stepSettingsOf(lesson: Lesson, index: number, start: Snapshot): 
     url: step.url === undefined ? null : resolve(step.url),
     spotlight: (step.spotlight ?? []).map(resolve),
     draw: step.draw,
+    layers: step.layers,
     snippets: [...new Set(lesson.steps.slice(0, index + 1).flatMap(snippetsOf))],
   };
 }
