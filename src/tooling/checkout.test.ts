@@ -27,11 +27,10 @@ test('the oldest version in package.json is accepted', () => {
   expect(versions.map((version) => ensureOn(version).status)).toEqual([0]);
 });
 
-test("the workflows test the oldest Node.js, that of the watcher's image, and a newer one", () => {
-  const [oldest, shipped, newest] = workflow('test').jobs.test.strategy.matrix.node;
-  expect(manifest.engines.node).toMatch(new RegExp(`^\\^${oldest}\\..*>=${shipped}\\.`));
-  expect(read('src/node/watch/Dockerfile')).toContain(`NODE_IMAGE=node:${shipped}-`);
-  expect(Number(newest)).toBeGreaterThan(Number(shipped));
+test("the workflows test the Node.js that is required, which is that of the watcher's image", () => {
+  const [major] = manifest.engines.node.match(/\d+/);
+  expect(workflow('test').jobs.test.container.image).toBe(`node:${major}-bookworm`);
+  expect(read('src/node/watch/Dockerfile')).toContain(`NODE_IMAGE=node:${major}-`);
 });
 
 test('a release and a weekly workflow run every shard of the long tests', () => {

@@ -28,9 +28,9 @@ describe('a damaged stack', () => {
   const signs = [...'\t\n :-[]{}\'"#&*!|>%@`,$?é1'];
   const damage = fc.record({ at: fc.double({ min: 0, max: 1, noNaN: true }), sign: fc.constantFrom('', ...signs) });
 
-  it.each(['fleet', 'edge', 'observatory', 'vault'])('%s', (name) => {
+  it.each(['fleet', 'edge', 'observatory', 'vault'])('%s', async (name) => {
     const text = reference(`${name}.yml`)!;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(damage, { minLength: 1, maxLength: 5 }), (damages) => {
         let broken = text;
         for (const { at, sign } of damages) {

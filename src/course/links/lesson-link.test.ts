@@ -4,9 +4,9 @@ import { packLesson, unpackLesson } from './lesson-link.ts';
 
 const FILE = '---\ntitle: Größe 🐳\n---\n\n## Scale\n\n```do\nnode1: docker service scale web=5\nwait 5\n```\n';
 
-test('any text comes back as it was packed', () => {
+test('any text comes back as it was packed', async () => {
   const texts = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 6000, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => unpackLesson(packLesson(FILE + text)) === FILE + text),
     { seed: 1, numRuns: 20 },
   );

@@ -60,7 +60,7 @@ const calls: PageCall[] = [
   { call: 'stop-at', conditions: ['leader changes'] },
   { call: 'events', from: 1, limit: 1, object: 'machine:node1' },
   { call: 'make-fit', task: 'web.1', machine: host },
-  { call: 'share', ...view },
+  { call: 'share', view: 'overview', marks: view.marks },
   { call: 'open', moment: { file: '{}' }, otherwise: start },
   { call: 'open', moment: { kept: ['a'] } },
   { call: 'keep' },
@@ -218,7 +218,7 @@ test('the files of a bind mount cannot be written to the prototype of all object
 testEvery(2, [15, 100])('each of %i messages with one wrong value is refused or harmless', async (numRuns) => {
   const accepted = mutations.map(readMessage).flatMap((reading) => (reading.is === 'message' ? [reading.message] : []));
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...accepted), async (message) => {
+    fc.property(fc.constantFrom(...accepted), async (message) => {
       expect(await crashesAfter(message)).toEqual([]);
     }),
     { seed: 1, numRuns, endOnFailure: true },

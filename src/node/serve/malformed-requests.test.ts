@@ -139,7 +139,7 @@ describe.each(Object.entries(servers))('the %s server', (_, server) => {
 
   test('survives malformed request lines, headers and upgrades, and connections that are reset', async () => {
     await fc.assert(
-      fc.asyncProperty(request, fc.boolean(), async (bytes, reset) => {
+      fc.property(request, fc.boolean(), async (bytes, reset) => {
         expect(await exchange(server, bytes, reset)).not.toMatch(/^HTTP\/1.1 500 /);
       }),
       RUNS,
@@ -161,7 +161,7 @@ test('the page server survives malformed frames and messages', async () => {
   );
   const opening = head('GET /session HTTP/1.1', HOST, ACCESS, ...UPGRADE);
   await fc.assert(
-    fc.asyncProperty(fc.array(frames, { minLength: 1, maxLength: 3 }), async (sent) => {
+    fc.property(fc.array(frames, { minLength: 1, maxLength: 3 }), async (sent) => {
       expect(await exchange(servers.page, Buffer.concat([opening, ...sent]))).toMatch(/^HTTP\/1.1 101 /);
     }),
     RUNS,
@@ -173,7 +173,7 @@ test('the engine server survives bodies of the wrong shape', async () => {
   const field = fc.constantFrom('Name', 'Image', 'Data', 'Labels', 'TaskTemplate', 'Mode', 'IPAM', 'HostConfig');
   const body = fc.oneof(fc.jsonValue({ maxDepth: 2 }), fc.dictionary(field, fc.jsonValue({ maxDepth: 2 })));
   await fc.assert(
-    fc.asyncProperty(path, body, async (where, value) => {
+    fc.property(path, body, async (where, value) => {
       const response = await fetch(`http://127.0.0.1:${portOf(servers.engine)}/${where}`, {
         method: 'POST',
         headers: { [TOKEN_HEADER]: TOKEN },

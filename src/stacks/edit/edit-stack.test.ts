@@ -49,7 +49,7 @@ test('edits the file that takes effect', () => {
   expect(changed({ path: ['volumes', 'v', 'name'], set: 'x' })).toEqual(['two']);
 });
 
-test('any value replaces any other in every style, and the hunks apply', () => {
+test('any value replaces any other in every style, and the hunks apply', async () => {
   const scalar = fc.constantFrom(null, 1, true, '', 'no', 'a, b', 'c: #d', 'e\nf\n', '$G');
   const mapOf = <T>(item: fc.Arbitrary<T>) =>
     fc.dictionary(fc.constantFrom('p', 'q', 'r'), item, { noNullPrototype: true });
@@ -68,7 +68,7 @@ test('any value replaces any other in every style, and the hunks apply', () => {
     const compareLine = (_at, line, _sign, quoted) => line === quoted || quoted.startsWith('***');
     expect(applyPatch(before, `--- a\n+++ b\n${hunksOf(before, after)}\n`, { compareLine })).toBe(after);
   });
-  fc.assert(property, { seed: 1, numRuns: 150 });
+  await fc.assert(property, { seed: 1, numRuns: 150 });
 });
 
 test.each(['  command: run hunter2', '  environment:\n  - HOOK=hunter2', '  user: x # hunter2'])(

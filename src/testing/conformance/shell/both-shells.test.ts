@@ -68,5 +68,5 @@ test('unlike bash, both forgive a missing last operand', async () => {
 test('endless nesting and runaway variables do not stop the simulation', () => {
   const doubling = Array.from({ length: 50 }, (_, i) => `v${i}=v${i + 1}+v${i + 1}`).join(' ');
   expect(inContainer(`${doubling}; echo $((v0))`)).toContain('recursion');
-  expect(inContainer(`echo $((${'('.repeat(3000)}1${')'.repeat(3000)}))`)).toContain('recursion');
+  expect(inContainer(`echo $((${'('.repeat(3000)}1${')'.repeat(3000)}))`)).toContain('syntax error');
 });

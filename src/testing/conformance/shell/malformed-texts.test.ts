@@ -131,14 +131,14 @@ async function inShell(source: string): Promise<void> {
 describe('the shell', () => {
   test('responds to any input', { timeout: 60_000 }, async () => {
     await fc.assert(
-      fc.asyncProperty(shellText, async (source) => inShell(source)),
+      fc.property(shellText, async (source) => inShell(source)),
       { numRuns: 250, seed: 5 },
     );
   });
 
   test('runs tools with any arguments', { timeout: 60_000 }, async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.constantFrom(...toolNames),
         fc.array(toolArgument, { minLength: 1, maxLength: 3 }),
         async (tool, args) => {
@@ -179,8 +179,8 @@ describe('flags', () => {
       .map((parts) => parts.join('')),
   );
 
-  test('any words are parsed or rejected', () => {
-    fc.assert(
+  test('any words are parsed or rejected', async () => {
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 8 }), fc.boolean(), (words, interspersed) => {
         const answer = parseCommandLine(flags, words, { interspersed });
         expect(typeof answer.ok).toBe('boolean');
@@ -207,8 +207,8 @@ describe('templates', () => {
     })
     .map((words) => `{{${words.join(' ')}}}`);
 
-  test('any text is parsed or rejected', () => {
-    fc.assert(
+  test('any text is parsed or rejected', async () => {
+    await fc.assert(
       fc.property(template, (source) => {
         expect(typeof inTemplate(source)).toBe('string');
       }),

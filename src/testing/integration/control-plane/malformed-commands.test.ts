@@ -197,7 +197,7 @@ async function specs(user: User): Promise<string> {
 describe('malformed commands', () => {
   it('print a message, and change nothing when they fail', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(command, { minLength: 1, maxLength: 12 }), async (commands) => {
+      fc.property(fc.array(command, { minLength: 1, maxLength: 12 }), async (commands) => {
         const user = swarmOf(1, 1);
         await user.ok('node1', 'docker service create -d --name web --replicas 2 nginx:1.26');
         await user.wait(8);

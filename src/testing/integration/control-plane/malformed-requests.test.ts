@@ -50,8 +50,8 @@ function version(host: TestHost, path_: string): string {
 }
 
 describe('malformed requests', () => {
-  it('are all answered, and change nothing when refused', () => {
-    fc.assert(
+  it('are all answered, and change nothing when refused', async () => {
+    await fc.assert(
       fc.property(fc.array(malformedRequest, { minLength: 1, maxLength: 12 }), (requests) => {
         const host = hostWithThings();
         for (const { method, path: wanted, body } of requests) {

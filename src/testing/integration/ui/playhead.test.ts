@@ -133,7 +133,7 @@ const session = fc.record({
   steps: fc.array(fc.tuple(action, fc.constantFrom(0.3, 2, 8, 25).map(wait)), { minLength: 2, maxLength: 4 }),
 });
 
-test.each(fc.sample(session, { seed: 1, numRuns: 50 }))(
+test.each(await fc.sample(session, { seed: 1, numRuns: 50 }))(
   'in random session %#',
   { tags: ['long'] },
   async ({ seed, managers, perSecond, steps }) => {

@@ -55,7 +55,7 @@ function expectInRecords({ steps, exchanges }, trace, events) {
   }
 }
 
-for (const [index, one] of fc.sample(situation, { seed: 1, numRuns: 60 }).entries())
+for (const [index, one] of (await fc.sample(situation, { seed: 1, numRuns: 60 })).entries())
   test(`request ${index}, in ${one.name}`, longUnless(index < 3), async () => {
     const viewer = await Viewer.of({ ...scenarioNamed(one.name), seed: one.seed }, { paused: true });
     const { services } = viewer.snapshot;

@@ -66,7 +66,7 @@ test.each([
   expect(server[STATUS]).toBe(status);
 });
 
-test('whichever requests fail, a report that succeeds leaves the server as if none had', () => {
+test('whichever requests fail, a report that succeeds leaves the server as if none had', async () => {
   const starts = fc.constantFrom({}, mastery, { ...mastery, [SCORE]: '80', [STATUS]: 'passed' });
   const property = fc.property(starts, fc.array(fc.boolean(), { maxLength: 16, size: 'max' }), (start, arrivals) => {
     const [flaky, steady] = [visit(start), visit(start)];
@@ -77,7 +77,7 @@ test('whichever requests fail, a report that succeeds leaves the server as if no
       if (isSaved(flaky.session, report)) expect(flaky.server).toEqual(steady.server);
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
 test('a retry that breaks off leaves a grade from an earlier visit as it is', () => {

@@ -80,7 +80,7 @@ describe('suspend data', () => {
     expect(unpackWork(largest, text).reached).toEqual(worst.reached);
   });
 
-  it('keeps every answer and the score when it must drop the hints that cost nothing', () => {
+  it('keeps every answer and the score when it must drop the hints that cost nothing', async () => {
     expect(challengePoints(4)).toBe(POINTS.leastWithHints);
     const anyStep = fc.record({
       answer: fc.oneof(fc.constant([0]), fc.subarray(everyChoice, { minLength: 1 })),
@@ -90,7 +90,7 @@ describe('suspend data', () => {
     });
     const answers = ({ items }: SuspendedWork) =>
       Object.values(items).map(({ work }) => Object.values(work).map(({ answer }) => answer));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyStep, { minLength: 50, maxLength: 50 }), (steps) => {
         const saved = finishedWith(largest, (at) => steps[at % steps.length]!);
         const text = packWork(largest, saved);

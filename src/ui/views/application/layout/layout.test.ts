@@ -75,17 +75,17 @@ const unlabelled = ({ groups }: Layout): string[] =>
   groups.flatMap(({ arrows }) => arrows.filter(({ label }) => !label).map(({ id }) => id));
 const fits = ({ width, height }: Layout, size: Size): boolean => width <= size.width && height <= size.height;
 
-function forAnyGroup(check: (graph: GraphGroup, placed: PlacedGroup, layout: Layout) => void): void {
+async function forAnyGroup(check: (graph: GraphGroup, placed: PlacedGroup, layout: Layout) => void): Promise<void> {
   const property = fc.property(anyGroup, anySize, (graph, size) => {
     const layout = layOut([graph], size, false);
     check(graph, layout.groups[0]!, layout);
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 }
 
 describe('for any graph and any size', () => {
-  test('a box lies inside the areas of its networks and touches no other, or else has room for their marks', () => {
-    forAnyGroup((graph, placed, { hasAreas }) => {
+  test('a box lies inside the areas of its networks and touches no other, or else has room for their marks', async () => {
+    await forAnyGroup((graph, placed, { hasAreas }) => {
       for (const { id, networks, width, marksWidth } of graph.boxes) {
         const rect = rectOf(placed, id);
         const touched = placed.networks.filter(({ area }) => area && overlaps(area, rect));
@@ -96,8 +96,8 @@ describe('for any graph and any size', () => {
     });
   });
 
-  test('boxes, names and labels do not overlap, and stay inside the group', () => {
-    forAnyGroup((_, { boxes, networks, arrows, title, w, h }) => {
+  test('boxes, names and labels do not overlap, and stay inside the group', async () => {
+    await forAnyGroup((_, { boxes, networks, arrows, title, w, h }) => {
       const labels = [...networks, ...arrows].flatMap(({ label }) => label ?? []);
       const rects = [title!, ...boxes.map(({ rect }) => rect), ...labels];
       expect(overlapping(rects)).toEqual([]);
@@ -107,8 +107,8 @@ describe('for any graph and any size', () => {
     });
   });
 
-  test('an arrow joins its two boxes, and crosses no box', () => {
-    forAnyGroup((graph, placed) => {
+  test('an arrow joins its two boxes, and crosses no box', async () => {
+    await forAnyGroup((graph, placed) => {
       const touches = (id: string, point: Point): boolean => contains(rectOf(placed, id), between(point, point));
       for (const [index, { points }] of placed.arrows.entries()) {
         const { from, to } = graph.arrows[index]!;
@@ -119,11 +119,11 @@ describe('for any graph and any size', () => {
     });
   });
 
-  test('groups do not overlap', () => {
+  test('groups do not overlap', async () => {
     const property = fc.property(fc.array(anyGroup, { minLength: 1, maxLength: 5 }), anySize, (graphs, size) => {
       expect(overlapping(layOut(graphs, size, false).groups)).toEqual([]);
     });
-    fc.assert(property, { numRuns: 40 });
+    await fc.assert(property, { numRuns: 40 });
   });
 });
 

@@ -146,7 +146,7 @@ test.each(Object.keys(LANGUAGES))(
   'in %s, any cluster fits any window, and its tasks move no node',
   async (language) => {
     const { pictureOf } = await LANGUAGES[language]();
-    fc.assert(
+    await fc.assert(
       fc.property(clusters, fc.constantFrom(...Object.keys(WINDOWS)), (cluster, window) => {
         const [width, height, clients] = WINDOWS[window];
         const space = { width, height, clients, measure };
