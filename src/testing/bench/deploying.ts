@@ -56,9 +56,9 @@ export const deploying: Section = {
   },
 };
 
-const evaluating = (source: string): string[] => ['--input-type=module', '--eval', source];
+export const evaluating = (source: string): string[] => ['--input-type=module', '--eval', source];
 
-const bundling = (folder: string): string[] =>
+export const bundling = (folder: string): string[] =>
   evaluating(`await (await import('./src/tooling/bundle-for-node.mjs')).bundleForNode(${JSON.stringify(folder)})`);
 
 function compare(workload: Workload, today: string, earlier: string): Omit<Measurement, 'what'> {

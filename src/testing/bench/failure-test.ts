@@ -8,7 +8,7 @@ import { type Measurement, median, type Section } from './measurement.ts';
 const RUNS = 3;
 
 /** Each application has a network, and a published front with two replicas that calls an API, which calls Redis. */
-function applications(count: number): string {
+export function applications(count: number): string {
   const numbers = Array.from({ length: count }, (_, index) => index + 1);
   const services = numbers.map(
     (n) => `  front${n}:

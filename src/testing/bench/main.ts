@@ -14,6 +14,7 @@ import { dragging } from './dragging.ts';
 import { drawing } from './drawing/drawing.ts';
 import { elections } from './elections.ts';
 import { failureTest } from './failure-test.ts';
+import { features } from './features/features.ts';
 import { atRest, firstScreen } from './first-screen/first-screen.ts';
 import { lessonPage } from './first-screen/lesson-page.ts';
 import { links } from './first-screen/links.ts';
@@ -59,6 +60,7 @@ const sections: readonly Section[] = [
   hostileInput,
   failureTest,
   whatIf,
+  features,
   elections,
   grading,
   start,

@@ -40,6 +40,14 @@ export function milliseconds(work: () => void): number {
   return performance.now() - begin;
 }
 
+/** Returns the processor time that this process spends during `work`, in milliseconds. */
+export async function processorMs(work: () => unknown): Promise<number> {
+  const before = process.cpuUsage();
+  await work();
+  const { user, system } = process.cpuUsage(before);
+  return (user + system) / 1000;
+}
+
 /** Runs `work` once to warm up, then `runs` times. */
 export function repeat<T>(runs: number, work: (run: number) => T): T[] {
   work(0);

@@ -1,18 +1,11 @@
 /** Sets a run of `whatIf` against the same run scripted through the library, in processor time. */
 import { createSwarm } from '../../node/library/index.ts';
-import type { Section } from './measurement.ts';
+import { processorMs, type Section } from './measurement.ts';
 
 const ROUNDS = 3;
 const SCRIPTED_RUNS = 6;
 const RUNS = 50;
 const CHANGE = 'docker swarm update --dispatcher-heartbeat 1s';
-
-async function processorMs(work: () => Promise<unknown>): Promise<number> {
-  const before = process.cpuUsage();
-  await work();
-  const { user, system } = process.cpuUsage(before);
-  return (user + system) / 1000;
-}
 
 /** Every other run has the change, as in `whatIf`. */
 async function scripted(): Promise<void> {

@@ -11,6 +11,7 @@ import type { Start } from '../../protocol/start.ts';
 import type { PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { recapOf } from '../../ui/app/course/chapter-recap.ts';
 import * as commands from '../../worker/commands.ts';
+import type { SessionPlatform } from '../../worker/platform.ts';
 import { Session } from '../../worker/session/session.ts';
 import type { Call } from '../saved-work/page-calls.ts';
 
@@ -31,7 +32,7 @@ export class Teacher {
   readonly send: (message: PageMessage) => void;
   readonly #waiting = new Map<number, { resolve(result: never): void; reject(error: Error): void }>();
 
-  constructor() {
+  constructor(platform: Partial<SessionPlatform> = {}) {
     const page = new Session({
       wallNow: () => 0,
       later: () => {},
@@ -40,6 +41,7 @@ export class Teacher {
       startNamed: scenarioNamed,
       loadCommands: async () => commands,
       hasTimeBar: false,
+      ...platform,
     }).attach((message) => {
       if (message.type === 'result') this.#waiting.get(message.id)?.resolve(message.result as never);
       else if (message.type === 'failed') this.#waiting.get(message.id)?.reject(new Error(message.message));
