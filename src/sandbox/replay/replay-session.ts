@@ -70,30 +70,40 @@ async function replayPast(
   }
 }
 
-/** Returns null if this engine diverges from the saved run. */
-export async function replayExactly(
+/** Returns only where a session ends, which is several times as quick as opening it. Null if this engine diverges. */
+export async function endOfReplay(session: SavedSession, platform: SandboxPlatform): Promise<World | null> {
+  return (await replayExactly(session, platform, () => {}, false))?.world ?? null;
+}
+
+/** Returns null if this engine diverges from the saved run. Only a history that `isShown` gets beats and outages. */
+async function replayExactly(
   session: SavedSession,
   platform: SandboxPlatform,
   onProgress: OnProgress,
+  isShown = true,
 ): Promise<OpenedSession | null> {
   const { start } = session;
   const saved = branchesOf(session);
   const slices = slicesFor(saved, platform, onProgress);
   const formed = await slices.form({ ...start, earlier: session.earlier ?? [] }, platform);
   const travel = new TimeTravel(start, formed, saved[0]!.inputs);
+  if (!isShown) travel.branch.beatLog.stop();
   for (const run of saved) {
     const { from, inputs } = run;
     const branch = from ? travel.restoreBranch(from.branch, from, inputs.slice(from.inputs)) : travel.branch;
     const { world } = branch;
     const replayer = new Replayer(world, inputs, from?.inputs);
-    const isOnTrack = await slices.play(branch, run.at, (until) => {
+    const playTo = (until: Micros): number | null => {
       replayer.playTo(until);
       const played = replayer.position.inputs;
       const next = inputs[played];
       // The replay has diverged if it has run more events than preceded the next input, or has passed its time.
       const hasStrayed = world.executed > (next?.after ?? run.executed) || (next !== undefined && next.at < until);
       return hasStrayed ? null : played;
-    });
+    };
+    // A later branch begins at a checkpoint.
+    const leaves = { checkpoints: isShown || run !== saved.at(-1), outages: isShown };
+    const isOnTrack = await slices.play(branch, run.at, playTo, leaves);
     if (!isOnTrack) return null;
     replayer.playToPosition(positionOf(run));
     if (world.now !== run.at || world.eventHash !== run.hash || replayer.position.inputs < inputs.length) return null;

@@ -71,13 +71,18 @@ export class Slices {
   }
 
   /** As `advance`, and leaves checkpoints and outages. `playTo` returns the number of inputs so far, or null to give up. */
-  play(branch: Branch, end: Micros, playTo: (until: Micros) => number | null): Promise<boolean> {
+  play(
+    branch: Branch,
+    end: Micros,
+    playTo: (until: Micros) => number | null,
+    leaves = { checkpoints: true, outages: true },
+  ): Promise<boolean> {
     const { world, checkpoints } = branch;
     return this.advance(world, end, (until) => {
       const inputs = playTo(until);
       if (inputs === null) return false;
-      checkpoints.saveCheckpoint(world, inputs, () => this.#platform.wallNow());
-      sampleOutages(branch);
+      if (leaves.checkpoints) checkpoints.saveCheckpoint(world, inputs, () => this.#platform.wallNow());
+      if (leaves.outages) sampleOutages(branch);
       return true;
     });
   }

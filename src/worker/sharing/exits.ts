@@ -2,7 +2,7 @@
 import { cached } from '../../lib/cached.ts';
 import { isImported, type SharedItem } from '../../protocol/import.ts';
 import type { PageCall } from '../../protocol/worker-messages.ts';
-import { replayExactly } from '../../sandbox/replay/replay-session.ts';
+import { endOfReplay } from '../../sandbox/replay/replay-session.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
 import { effective } from '../../sandbox/saved/without-notes.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
@@ -42,8 +42,8 @@ export async function maskSession(
   const { travel } = loaded;
   const live = whole.branches ? travel.branch.world : travel.shown;
   const replayed = async (session: SavedSession): Promise<string | null> => {
-    const opened = await replayExactly(session, platform, () => {});
-    return opened && aftermathOf(opened.world);
+    const world = await endOfReplay(session, platform);
+    return world && aftermathOf(world);
   };
   const expected = live.isLarge ? live.eventHash : aftermathOf(restoreWorld(live.checkpoint()));
   const actual = await replayed(masked);
