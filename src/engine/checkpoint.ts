@@ -76,7 +76,8 @@ export function stateOf<State>({ state, shared, serial }: Checkpoint<State>): St
 
 /** Lists the immutable objects: store objects, Raft log entries, the nodes' shared records and trace events. */
 function neverEdited({ state }: Kernel, machines: readonly Machine[]): object[] {
-  const groups: Iterable<object>[] = [];
+  // The events come first. Most then keep their positions from one list to the next, and need no look-up.
+  const groups: Iterable<object>[] = [state.trace.ring.events];
   for (const { swarm } of machines) {
     if (!swarm.manager) continue;
     const { store, raftNode } = swarm.manager;
@@ -85,7 +86,7 @@ function neverEdited({ state }: Kernel, machines: readonly Machine[]): object[] 
   }
   const records = new Set<object>();
   for (const { network } of machines) network.db.addSharedRecords(records);
-  groups.push(records, state.trace.ring.events);
+  groups.push(records);
   const list: object[] = [];
   for (const group of groups) for (const part of group) list.push(part);
   return list;

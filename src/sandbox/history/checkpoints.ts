@@ -19,10 +19,11 @@ const SPACING: Micros = 5_000_000;
 /** Checkpointing takes at most this share of wall time. A large simulation needs more, to keep its replays short. */
 const SHARE = 1 / 40;
 const LARGE_SHARE = 1 / 8;
+const BURST_SHARE = 1 / 4;
 
 /**
  * This many trace events, and this many for each unit of the cluster's size, are a burst, such as the start of a thousand
- * tasks. It takes little virtual time and long to replay, so it gets checkpoints whatever the spacing and the share.
+ * tasks. It takes little virtual time and long to replay, so it gets checkpoints whatever the spacing, and a greater share.
  */
 const BURST = { least: 2000, perSize: 3 } as const;
 
@@ -36,8 +37,8 @@ export class Checkpoints {
   readonly #stored: StoredCheckpoint[];
   /** By serial number: the bytes that a checkpoint does not share with the stored one before it. */
   readonly #added = new Map<number, number>();
-  /** The earliest wall time for the next checkpoint. */
-  #notBefore = 0;
+  /** The latest checkpoint: the wall time at which it ended, how long it took, and the share for a cluster of its size. */
+  #latest = { ended: 0, took: 0, share: SHARE };
 
   constructor(kept: readonly StoredCheckpoint[] = []) {
     this.#stored = [...kept];
@@ -61,7 +62,8 @@ export class Checkpoints {
     const isRoutine = !isFirst && (events < BURST.least || events < BURST.perSize * world.size);
     if (isRoutine && world.now < last.at + SPACING) return;
     const started = wallNow();
-    if (isRoutine && started < this.#notBefore && !isWanted) return;
+    const waited = started - this.#latest.ended;
+    if (!isFirst && !isWanted && waited * (isRoutine ? this.#latest.share : BURST_SHARE) < this.#latest.took) return;
     const { isLarge, size = 0 } = world;
     // Until then, replaying from the last one is as quick as taking another.
     if (!isFirst && isLarge && world.executed < last.executed + size) return;
@@ -71,7 +73,7 @@ export class Checkpoints {
     const maxBytes = isLarge ? Math.max(MAX_HISTORY_BYTES, bytesSince(checkpoint, -1)) : MAX_HISTORY_BYTES;
     while (this.size > MAX_CHECKPOINTS || (this.size > 2 && this.bytes > maxBytes)) this.#thin();
     const ended = wallNow();
-    this.#notBefore = ended + (ended - started) / (isLarge ? LARGE_SHARE : SHARE);
+    this.#latest = { ended, took: ended - started, share: isLarge ? LARGE_SHARE : SHARE };
   }
 
   /** The estimated memory that the checkpoints hold beyond one copy of the latest state. */

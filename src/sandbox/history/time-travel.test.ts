@@ -190,8 +190,17 @@ describe('checkpoints', () => {
     }
   });
 
-  test('take a small share of wall time', () => {
-    const world = { now: 0, executed: 0, lastEventId: 0, checkpoint: () => ({ serial: 0, bytes: new Map() }) };
+  test.each([
+    ['a small share of wall time', 0, 0.02, 0.04],
+    ['a greater share in a burst, but not most of the time', 5000, 0.15, 0.25],
+  ])('take %s', (_, events, least, most) => {
+    const world = {
+      now: 0,
+      executed: 0,
+      lastEventId: 0,
+      size: 100,
+      checkpoint: () => ({ serial: 0, bytes: new Map() }),
+    };
     const history = new Checkpoints();
     let wall = 0;
     world.checkpoint = () => {
@@ -201,11 +210,13 @@ describe('checkpoints', () => {
     let spent = 0;
     for (let i = 0; i < 10_000; i++) {
       world.now += 10 * SECOND;
+      world.lastEventId += events;
       wall += 10;
       const before = wall;
       history.saveCheckpoint(world as unknown as World, 0, () => wall);
       spent += wall - before;
     }
-    expect(spent / wall).toBeLessThan(0.04);
+    expect(spent / wall).toBeGreaterThan(least);
+    expect(spent / wall).toBeLessThan(most);
   });
 });
