@@ -272,9 +272,7 @@ export class LoadGenerators {
     const loads = [...this.state.loads.values()].sort((a, b) => isAmbient(a) - isAmbient(b));
     return loads.map((load) => {
       this.rollSecond(load);
-      const sorted = new Float64Array(load.latencies.filter((value) => value !== undefined)).sort();
-      const percentile = (share: number): Micros =>
-        sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
+      const latency = latencyOf(load);
       const { id, running, sent, answered, failed, inFlight, last } = load;
       return {
         id,
@@ -291,16 +289,30 @@ export class LoadGenerators {
         ...(load.slow && { slow: load.slow }),
         failed,
         inFlight,
-        ...this.waitingOf(load, percentile(0.5)),
+        ...this.waitingOf(load, latency.median),
         byContainer: { ...load.byContainer },
         byFailure: { ...load.byFailure },
         ...(load.failedBetween && { failedBetween: load.failedBetween }),
         failures: [...load.failures.values()],
         lastSecond: last,
-        latency: { median: percentile(0.5), p95: percentile(0.95), most: sorted.at(-1) ?? 0 },
+        latency,
       };
     });
   }
+}
+
+/** As of this many answers. A story takes many snapshots between two of them. */
+const knownLatencies = new WeakMap<Load, { answered: number; latency: LoadView['latency'] }>();
+
+function latencyOf(load: Load): LoadView['latency'] {
+  const known = knownLatencies.get(load);
+  if (known?.answered === load.answered) return known.latency;
+  const sorted = new Float64Array(load.latencies.filter((value) => value !== undefined)).sort();
+  const percentile = (share: number): Micros =>
+    sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
+  const latency = { median: percentile(0.5), p95: percentile(0.95), most: sorted.at(-1) ?? 0 };
+  knownLatencies.set(load, { answered: load.answered, latency });
+  return latency;
 }
 
 function payloadFor({ port }: FlowTarget, { payload, rushHour, web }: LoadRequest): AppRequest {
