@@ -2,7 +2,9 @@
 
 import { behaviourOf, definesApplication } from '../../docker/behaviour/labels.ts';
 import type { Behaviour } from '../../docker/behaviour/settings.ts';
+import type { Image } from '../../engine/runtime/container.ts';
 import type { ServiceFacts } from '../../engine/runtime/wiring.ts';
+import { deepEqual } from '../../lib/deep-equal.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
 import { MAIN_SHELL } from '../launch.ts';
 import { programFor } from '../programs.ts';
@@ -61,11 +63,25 @@ const WORKER =
 const TOOL = /export|admin|express|commander|insight|ui$|backup|manager|connect|rest|registry/;
 const RELAYS = new Set(['nginx', 'haproxy', 'traefik']);
 
+/** By the service's spec. A change to one service has all of them wired again, in every copy of the cluster. */
+const knownServers = new WeakMap<object, { inputs: unknown; server: Server }>();
+
 export function serverOf(facts: ServiceFacts): Server {
+  const { spec } = facts.service;
+  const image = facts.image();
+  const inputs = [image, facts.seen];
+  const known = knownServers.get(spec);
+  if (known && deepEqual(known.inputs, inputs)) return known.server;
+  const server = inferServer(facts, image);
+  // A host changes its images in place.
+  knownServers.set(spec, { inputs: structuredClone(inputs), server });
+  return server;
+}
+
+function inferServer(facts: ServiceFacts, image: Image | null): Server {
   const { seen } = facts;
   const { spec } = facts.service;
   const { container, restart } = spec.task;
-  const image = facts.image();
   const behaviour = definedBehaviour(facts, image);
   const isDefined = definesApplication(behaviour);
   const launch = image && programFor(image, container.command, container.args, container.mounts);
