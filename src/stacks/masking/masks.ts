@@ -1,5 +1,6 @@
 /** Decides what stands in for a private value: a placeholder in what must run, and its name in a report or an error. */
 import { CallError } from '../../protocol/call-error.ts';
+import { isRecord } from '../../protocol/is-record.ts';
 import { type Options, PrivateValues, type StandIn } from './private-values.ts';
 
 /** Equal values get the same placeholder, so a client's password still matches its server's. */
@@ -36,9 +37,15 @@ const FIXED_WORD = /^(kind|is|finding|problem|severity|method|origin|for|availab
 
 /** Rewrites the texts of a report or an event. */
 export function mapTexts<Value>(value: Value, rewrite: (text: string) => string): Value {
-  return JSON.parse(JSON.stringify(value), (key, part: unknown) =>
-    typeof part === 'string' && !(FIXED_WORD.test(key) && /^([a-z.-]+|[A-Z]+)$/.test(part)) ? rewrite(part) : part,
-  ) as Value;
+  // A reviver of `JSON.parse` would take several times as long.
+  const mapped = (part: unknown, key: string): unknown => {
+    if (typeof part === 'string')
+      return FIXED_WORD.test(key) && /^([a-z.-]+|[A-Z]+)$/.test(part) ? part : rewrite(part);
+    if (Array.isArray(part)) return part.map((item) => mapped(item, ''));
+    if (isRecord(part)) for (const name of Object.keys(part)) part[name] = mapped(part[name], name);
+    return part;
+  };
+  return mapped(JSON.parse(JSON.stringify(value)), '') as Value;
 }
 
 /** The user's input for a stack. */

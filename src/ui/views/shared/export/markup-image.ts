@@ -100,9 +100,15 @@ function copyOf(element: HTMLElement): HTMLElement {
     else if (original instanceof HTMLCanvasElement && original.width > 0) {
       // An image runs no scripts, so a canvas is an ordinary box in it.
       copy.style.background = `url(${original.toDataURL()}) 0 0 / 100% 100%`;
-    } else if (original.scrollTop || original.scrollLeft)
+    } else if (isScrolled(original))
       for (const { style } of copy.querySelectorAll<HTMLElement>(':scope > :not(.sticky)'))
         style.transform = `translate(${-original.scrollLeft}px, ${-original.scrollTop}px) ${style.transform}`;
   });
   return root;
 }
+
+/** Reading a scroll position is slow, and most elements are shapes or have no children to move. */
+const isScrolled = (element: Element): boolean =>
+  element instanceof HTMLElement &&
+  element.childElementCount > 0 &&
+  (element.scrollTop !== 0 || element.scrollLeft !== 0);
