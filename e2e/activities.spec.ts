@@ -82,6 +82,7 @@ test('a step is a place: linked, shown again by Back, and worth nothing if skipp
   await expect(undo).toHaveAttribute('aria-disabled', 'true');
   await lesson.button('Back').click();
   await lesson.button('Back').click();
+  await activities.settle();
   await expect.poll(() => activities.poweredOff()).toEqual([]);
   // An experiment in an earlier step stays there.
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
