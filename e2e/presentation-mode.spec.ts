@@ -166,7 +166,8 @@ test('a wide table is shortened until it is clicked, a remote daemon is named, a
   await page.mouse.click(400, (await table.boundingBox())!.y + 20);
   await expect(table).toBeEmpty();
   await page.keyboard.type('docker service scale -d web=8\n');
-  await presenter.expectOutput('web scaled to 8');
+  await expect(presenter.command).toContainText('web=8');
+  await expect(page.getByText('This command is waiting')).toBeVisible();
   await swarm.advance(10);
   await expect(swarm.stage.getByText(/^(· )?new$/)).toHaveCount(2);
 });

@@ -140,7 +140,9 @@ test('a fault that the change has evaded can hit the node with the task @long', 
   await expect(screenOf(page).getByRole('heading', { level: 2 })).toHaveText(
     `What if the replicas of web had been 1 when ${host} lost power?`,
   );
-  await expect(answerOf(page)).toContainText(/more requests would fail/i, ANSWER);
+  await expect(answerOf(page)).toContainText(/Failed requests would go from/, ANSWER);
+  const [, usual, alone] = /from (\d+) to (\d+)/.exec((await answerOf(page).textContent())!)!;
+  expect(Number(alone)).toBeGreaterThan(2 * Number(usual));
   await expect(button).toBeHidden();
 });
 
