@@ -228,7 +228,7 @@ test('where areas do not fit, a network highlights the boxes that carry its mark
   await swarm.caption.hover();
   await expect(members).toHaveCount(0);
 
-  await button(swarm, /^Network .*_edge$/).press('Enter');
+  await button(swarm, /^Network .*_edge\b/).press('Enter');
   await expect(swarm.selected).toContainText('edge');
   await expect(members).toHaveText([/ingress-gateway/]);
 });

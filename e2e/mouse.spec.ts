@@ -73,7 +73,7 @@ test('two services on an overlay, a broken version, a rollback and a partition, 
 test('a dragged task stays, its offer can be undone, and a cable disconnects its node @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  const tile = button(page, 'web.3, Running');
+  const tile = swarm.selectButton('web.3, Running');
   const home = await centreOf(tile);
   const { x, y } = await centreOf(swarm.card('node5'));
   // The tooltip shows that the gestures' code has arrived.
@@ -170,7 +170,7 @@ test.describe('on a phone', () => {
   test('a finger drags a task, taps a cable and opens a rollout @long', async ({ swarm }) => {
     const { page } = swarm;
     await swarm.openFullyLoaded();
-    const { x, y } = await centreOf(button(page, 'web.1, Running'));
+    const { x, y } = await centreOf(swarm.selectButton('web.1, Running'));
     const input = await page.context().newCDPSession(page);
     const began = Date.now() / 1000 - 1;
     const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', seconds: number, ...touchPoints: Point[]) =>

@@ -44,7 +44,7 @@ test('the API and Cache presets talk on a new network, by mouse alone', async ({
   await addService(page, 'API');
   await addService(page, 'Cache');
   await swarm.advance(15);
-  await button(page, 'api.1, Running').click();
+  await swarm.selectButton('api.1, Running').click();
   await swarm.actionButton('Call').click();
   await expect(page.getByRole('dialog')).toContainText('api.1 and cache share the network backend.');
   await submit(page, 'Call');

@@ -12,13 +12,13 @@ test('votes pile up without the worker and die with redis, in a box that holds s
   await swarm.open('./?start=voting-app&visitors');
   await swarm.advance(20);
   await expect(clients(page)).toContainText(/Cats.*Dogs.*\d+ votes.*Voting works/);
-  await expect(button(page, 'db.1, Running')).toContainText(/\d+ rows/);
+  await expect(swarm.selectButton('db.1, Running')).toContainText(/\d+ rows/);
   const box = await clients(page).boundingBox();
 
   await swarm.run('node1', 'docker service scale -d worker=0');
   await swarm.advance(30);
   await expect(clients(page).getByText(/\d\d votes are not yet counted/)).toBeInViewport({ ratio: 1 });
-  await expect(button(page, 'redis.1, Running')).toContainText(/\d\d queued/);
+  await expect(swarm.selectButton('redis.1, Running')).toContainText(/\d\d queued/);
   expect(await clients(page).boundingBox()).toEqual(box);
 
   await button(page, 'Kill redis.1').click();
@@ -29,7 +29,7 @@ test('votes pile up without the worker and die with redis, in a box that holds s
     await expect(clients(page).getByText(text)).toBeInViewport({ ratio: 1 });
   expect(await clients(page).boundingBox()).toEqual(box);
 
-  await button(page, 'db.1, Running').click();
+  await swarm.selectButton('db.1, Running').click();
   await expect(swarm.inspector).toContainText(/Stored data\s*\d+ rows/);
   await swarm.view('Application').click();
   await expect(page.locator('[data-visitors]')).toContainText(/Works, \d\d votes lost/);

@@ -57,7 +57,9 @@ export class CanvasPage {
         Object.fromEntries(
           cards.map((card) => [
             card.getAttribute('data-node'),
-            [...card.querySelectorAll('[data-look] > [aria-pressed]')].map((tile) => tile.getAttribute('aria-label')),
+            [...card.querySelectorAll('[data-look] > [aria-pressed]')].map(
+              (tile) => tile.getAttribute('aria-label')?.split(';')[0],
+            ),
           ]),
         ),
       );

@@ -19,8 +19,10 @@ export class LessonColumn {
     this.next = this.region.getByRole('button', { name: /^(Next|Finish)$/ });
   }
 
+  /** A command that has failed has the reason after its name. */
   button(name: string): Locator {
-    return this.region.getByRole('button', { name, exact: true });
+    const failed = this.region.getByRole('button', { name: `${name};` });
+    return this.region.getByRole('button', { name, exact: true }).or(failed);
   }
 
   /** Opens a lesson by its URL and waits until its cluster is set up. */

@@ -2,6 +2,7 @@
 
 import { type LucideIcon, Trash2, X } from 'lucide-react';
 import type { ComponentProps, JSX, ReactNode } from 'react';
+import { withShownWords } from './label-in-name.ts';
 import { shortcutName } from './shortcut.ts';
 import { useTooltip } from './tooltip.tsx';
 
@@ -53,7 +54,8 @@ export function Button(props: ButtonProps) {
     ...rest
   } = props;
   const isIconOnly = children === undefined;
-  const hint = tooltip ?? (isIconOnly ? rest['aria-label'] : undefined);
+  const name = rest['aria-label'];
+  const hint = tooltip ?? (isIconOnly ? name : undefined);
   const isPopupOpen = rest['aria-expanded'] && rest['aria-haspopup'];
   const { triggerProps, overlay } = useTooltip(isPopupOpen ? undefined : hint, shortcut, rest);
   const shape = sizes[size];
@@ -64,6 +66,7 @@ export function Button(props: ButtonProps) {
         aria-keyshortcuts={shortcutName(shortcut)}
         {...rest}
         {...triggerProps}
+        aria-label={name && typeof children === 'string' ? withShownWords(name, children) : name}
         className={`inline-flex flex-none items-center justify-center rounded-control whitespace-nowrap transition-colors duration-120 ease-chrome disabled:opacity-45 aria-disabled:cursor-default aria-disabled:opacity-45 phone:min-h-11 phone:min-w-11 ${variants[variant]} ${isIconOnly ? shape.square : shape.text} ${className}`}
       >
         {Icon && <Icon size={shape.icon} aria-hidden="true" className="flex-none" />}

@@ -5,7 +5,7 @@
 
 import { t } from '@lingui/core/macro';
 import { Check, Clock3, CornerDownLeft, Send, Users, X, Zap } from 'lucide-react';
-import { type JSX, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { type JSX, useEffect, useMemo, useRef, useState } from 'react';
 import { type Move, moveLabel, resolveHostPlaceholders } from '../../../course/format/move.ts';
 import { commandFormOf, fadedCommand } from '../../../course/steps/fading.ts';
 import { Button } from '../../components/button.tsx';
@@ -66,7 +66,6 @@ export function MoveButton({ move: writtenMove, position }: { move: Move; positi
   const failure = failureText(phase);
   // A failure is grey, not red, once the step is over, because some steps ask for a command that Docker refuses.
   const failureColour = useLesson(isStepOver) ? 'text-t2' : 'text-danger';
-  const failureId = useId();
   const UnfinishedIcon = failure ? X : icons[move.kind];
   const Icon = isDone ? Check : UnfinishedIcon;
   const usualColour = isDone ? 'text-good' : 'text-accent';
@@ -106,10 +105,9 @@ export function MoveButton({ move: writtenMove, position }: { move: Move; positi
         data-move={move.kind}
         disabled={isBusy}
         aria-busy={phase === 'running'}
-        aria-describedby={failure ? failureId : undefined}
         {...singlePress}
         onClick={() => void press()}
-        aria-label={host === null ? undefined : t`Run on ${host}: ${command}`}
+        aria-label={host === null ? undefined : [t`Run on ${host}: ${command}`, failure].filter(Boolean).join('; ')}
         className={`flex w-full items-start gap-2 px-3 py-[7px] phone:items-center ${host === null ? `${choice} disabled:opacity-60` : ''}`}
       >
         <Icon
@@ -130,11 +128,7 @@ export function MoveButton({ move: writtenMove, position }: { move: Move; positi
               )}
             </span>
           )}
-          {failure && (
-            <span id={failureId} className={`text-small ${failureColour}`}>
-              {failure}
-            </span>
-          )}
+          {failure && <span className={`text-small ${failureColour}`}>{failure}</span>}
         </span>
       </Control>
       {phase === 'running' && host !== null && blockingCommand !== null && (

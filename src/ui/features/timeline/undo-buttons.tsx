@@ -16,7 +16,7 @@ export function UndoButton(): JSX.Element {
     <Button
       variant="quiet"
       icon={Undo2}
-      aria-label={name ? t`Undo: ${name}` : label}
+      aria-label={name ? `${label}: ${name}` : label}
       aria-disabled={!undo}
       tooltip={name ? t`Undo: ${name}` : t`Nothing to undo`}
       shortcut="Ctrl+Z"

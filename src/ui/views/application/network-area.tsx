@@ -30,6 +30,7 @@ export function NetworkArea({ network, stack, placed: { area, label }, measure, 
   const colour = useCluster(({ theme }) => (prominence === 'receded' ? 'var(--t3)' : networkColour(position, theme)));
   const emphasis = useEmphasis(`network:${id}`);
   const title = t`Network ${name}`;
+  const description = `${title} ${subnet}`.trim();
   const shortName = withoutStack({ name, stack });
   const hasSubnet = area && measure(shortName, SMALL_FONT_SIZE, 700) + monoWidth(` ${subnet}`) <= label.w;
   return (
@@ -50,9 +51,9 @@ export function NetworkArea({ network, stack, placed: { area, label }, measure, 
       <button
         type="button"
         {...objectProps(`network:${id}`)}
-        aria-label={title}
+        aria-label={description}
         aria-current={emphasis === 'selected' || undefined}
-        data-hint={`${title} ${subnet}`.trim()}
+        data-hint={description}
         data-prominence={prominence}
         className="absolute z-1 flex items-center gap-0.5 leading-none whitespace-nowrap underline-offset-4 hover:underline aria-[current]:underline data-[prominence=active]:underline"
         style={{ left: label.x, top: label.y, height: label.h, minWidth: LABEL_HEIGHT, color: colour }}

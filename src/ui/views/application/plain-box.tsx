@@ -56,7 +56,12 @@ export function PlainBox({ box, group, rect, metrics: { density }, prominence, c
     </>
   );
   return box.kind === 'reference' ? (
-    <button type="button" aria-label={name} {...objectProps(box.workload.ref)} {...props}>
+    <button
+      type="button"
+      aria-label={note ? `${name}, ${note.text}` : name}
+      {...objectProps(box.workload.ref)}
+      {...props}
+    >
       {content}
     </button>
   ) : (

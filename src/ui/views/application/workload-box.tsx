@@ -3,6 +3,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { ArrowRight, Database, FolderOpen, X } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
+import { withShownWords } from '../../components/label-in-name.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
@@ -81,7 +82,7 @@ export function WorkloadBox(props: Props): JSX.Element {
             type="button"
             {...objectProps(ref)}
             data-prominence={prominence}
-            aria-label={[name, ...facts].join(', ')}
+            aria-label={withShownWords([name, ...facts].join(', '), withoutStack(workload), replicas?.figure)}
             aria-current={isSelected || undefined}
             className="workload-head"
             style={{

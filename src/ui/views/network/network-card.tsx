@@ -67,7 +67,16 @@ export function NetworkCard({ card, layout, calls, hasAddress }: Props): JSX.Ele
       )}
       <Headings headings={card.headings} origin={box} />
       {tiles.map((placed) => (
-        <CardTile key={placed.tile.ref} placed={placed} origin={box} canKill={canKill} subject={subject}>
+        <CardTile
+          key={placed.tile.ref}
+          placed={placed}
+          origin={box}
+          canKill={canKill}
+          subject={subject}
+          childrenText={callsOn(placed)
+            .map(({ number }) => `#${number}`)
+            .join(' ')}
+        >
           <span className="ml-auto flex gap-0.5 empty:hidden">
             <RequestBadges calls={callsOn(placed)} />
           </span>

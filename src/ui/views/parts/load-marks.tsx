@@ -2,6 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { LONG_QUEUE } from '../../../protocol/task-load.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
@@ -20,14 +21,19 @@ const MAX_CORE_BOXES = 8;
 /** The widths of the label beside the cores, and of a digit and the padding of a task's number in them. */
 const CORES_WIDTH = { label: 52, wideLabel: 88, digit: 8, padding: 6 } as const;
 
+export const busyOf = (snapshot: Snapshot | null, { container }: Tile): number =>
+  loadOf(snapshot, container)?.busy ?? 0;
+
+export const busyText = (busy: number): string => (isSaturated(busy) ? t`full` : percentText(busy));
+
 /** A task's CPU bar: with a percentage if `hasFigure`, and else along the lower edge of its tile. */
 export function BusyMeter({ tile, hasFigure }: { tile: Tile; hasFigure?: boolean }): JSX.Element {
-  const busy = useCluster(({ snapshot }) => loadOf(snapshot, tile.container)?.busy ?? 0);
+  const busy = useCluster(({ snapshot }) => busyOf(snapshot, tile));
   if (!hasFigure) return <BusyBar busy={busy} className="absolute inset-x-1 -bottom-px h-[5px]" />;
   return (
     <span className="flex grow items-center font-semibold">
       <BusyBar busy={busy} className="h-2 flex-1" />
-      <span className="w-[2.6em] text-right">{isSaturated(busy) ? t`full` : percentText(busy)}</span>
+      <span className="w-[2.6em] text-right">{busyText(busy)}</span>
     </span>
   );
 }

@@ -1,6 +1,7 @@
 /** Renders a node's card: a box with its role badge, name, status line and power button. Views add the contents. */
 
 import type { ComponentProps, JSX } from 'react';
+import { withShownWords } from '../../components/label-in-name.ts';
 import { NodePowerButton } from '../shared/controls/power-button.tsx';
 import { boxStyle } from '../shared/geometry.ts';
 import { TIME_PLACEHOLDER } from '../shared/node-line.ts';
@@ -47,7 +48,7 @@ export function NodeCard({
     >
       <button
         type="button"
-        aria-label={`${name}, ${node.role}`}
+        aria-label={withShownWords(`${name}, ${node.role}`, ...head.lines)}
         aria-pressed={highlight === 'selected'}
         data-hint={roleHint(node)}
         className="node-name"

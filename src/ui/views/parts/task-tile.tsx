@@ -4,13 +4,15 @@ import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { ComponentProps, JSX, ReactNode } from 'react';
 import { killContainer, killTask } from '../../actions/quick-actions.ts';
+import { withShownWords } from '../../components/label-in-name.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
 import { heldDataText } from '../../state/held-data.ts';
 import { splitRef } from '../../state/rows.ts';
 import { DetailLines } from './detail-lines.tsx';
 import type { Highlight } from './highlight.ts';
-import { BusyMeter, TaskQueue } from './load-marks.tsx';
+import { BusyMeter, busyOf, busyText, TaskQueue } from './load-marks.tsx';
 import { Probes, probesText } from './probes.tsx';
 import { STATE_ICONS, TaskIcon } from './task-icon.tsx';
 import { useTaskStyle } from './task-style.ts';
@@ -26,13 +28,18 @@ interface Props extends Omit<ComponentProps<'div'>, 'ref'> {
   canKill: boolean;
   /** Rendered after the name and the state. */
   children?: ReactNode;
+  /** The words that `children` show. */
+  childrenText?: string | undefined;
 }
 
-export function TaskTile({ tile, face, queue, highlight, canKill, style, children, ...rest }: Props): JSX.Element {
+export function TaskTile(props: Props): JSX.Element {
+  const { tile, face, queue, highlight, canKill, style, children, childrenText, ...rest } = props;
   const { name, look, details, probes } = tile;
   const { size, lines, state } = face;
   const StateIcon = STATE_ICONS[look];
   const description = `${name}, ${tile.states[0]}`;
+  const tag = size !== 'square' && tile.tag;
+  const busy = useCluster(({ snapshot }) => face.hasMeterRoom && busyText(busyOf(snapshot, tile)));
   const facts = [
     ...(tile.holds ? [heldDataText(tile.holds)] : []),
     ...tile.tooltipLines,
@@ -53,7 +60,12 @@ export function TaskTile({ tile, face, queue, highlight, canKill, style, childre
       style={{ ...style, ...useTaskStyle(tile, size) }}
     >
       <Tooltip content={[description, ...facts].join(' · ')}>
-        <button type="button" aria-label={description} aria-pressed={highlight === 'selected'} className="task-face">
+        <button
+          type="button"
+          aria-label={withShownWords(description, ...lines, state, busy, tag, childrenText)}
+          aria-pressed={highlight === 'selected'}
+          className="task-face"
+        >
           {face.icon && <TaskIcon kind={tile.kind} state={face.icon === 'state' ? look : undefined} />}
           {lines.length > 0 && (
             <span className="task-words" data-wraps={lines.length > 1 || undefined}>
@@ -65,7 +77,7 @@ export function TaskTile({ tile, face, queue, highlight, canKill, style, childre
               </span>
             </span>
           )}
-          {tile.tag && size !== 'square' && <span className="task-version">{tile.tag}</span>}
+          {tag && <span className="task-version">{tag}</span>}
           {children}
         </button>
       </Tooltip>

@@ -9,6 +9,7 @@ import { type JSX, useEffect, useRef } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftHold } from '../../../protocol/raft-messages.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
+import { withShownWords } from '../../components/label-in-name.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import { SMALL_FONT_SIZE } from '../parts/sizes.ts';
@@ -147,24 +148,21 @@ function HeldMessageQueue({ queue, box, angle }: { queue: MessageView[]; box: Bo
     dropped ? t`from ${from} to ${to}, lost` : t`from ${from} to ${to}`,
     ...(more > 0 ? [plural(more, { one: '# more behind it', other: '# more behind it' })] : []),
   ].join(', ');
+  const label = !isHeartbeat(first) && box.w > DOT.w && shortLabel(first);
   const waitingColors = isHeartbeat(first) ? 'border-line2 bg-card text-t2' : messageColors(first);
   const colors = dropped ? 'border-dashed border-danger bg-danger-soft text-danger' : waitingColors;
   return (
     <button
       type="button"
       data-held={`${from} ${to}`}
-      aria-label={name}
+      aria-label={withShownWords(name, label, more > 0 && `+${more}`)}
       aria-haspopup="dialog"
       data-hint={name}
       className={`absolute flex items-center justify-center gap-0.5 rounded-full border-2 text-small font-semibold whitespace-nowrap outline-offset-2 hover:brightness-110 phone:before:absolute phone:before:-inset-2.5 ${colors}`}
       style={boxStyle(box)}
       onClick={({ currentTarget }) => openMessages(currentTarget, queue)}
     >
-      {isHeartbeat(first) ? (
-        <Heart size={12} fill={first.kind.endsWith('reply') ? 'none' : 'currentColor'} />
-      ) : (
-        box.w > DOT.w && shortLabel(first)
-      )}
+      {isHeartbeat(first) ? <Heart size={12} fill={first.kind.endsWith('reply') ? 'none' : 'currentColor'} /> : label}
       {dropped ? (
         <X size={14} strokeWidth={3} className="flex-none" />
       ) : (

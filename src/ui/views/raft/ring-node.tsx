@@ -50,36 +50,41 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
   const text = isLarge ? 'text-body' : 'text-small/3.5';
   return (
     <div className={isDimmed ? 'opacity-35' : undefined}>
-      <button
-        type="button"
+      <div
         {...objectProps(`machine:${name}`)}
         data-round=""
         data-tone={tone}
         data-highlight={emphasis ?? (isSubject ? 'subject' : undefined)}
         data-hint={roleHint(node)}
-        aria-label={term === undefined ? `${name}, ${role}` : t`${name}, ${role}, term ${term}`}
         className="node rounded-full"
         style={{ left: center.x - radius, top: center.y - radius, width: 2 * radius, height: 2 * radius }}
       >
-        <span
-          data-role={tone}
-          className={tone === 'leader' ? 'node-role inset-0 z-auto!' : 'grid size-full place-items-center'}
+        <button
+          type="button"
+          aria-label={term === undefined ? `${name}, ${role}` : t`${name}, ${role}, term ${term}`}
+          aria-pressed={emphasis === 'selected'}
+          className="block size-full rounded-full focus-visible:outline-offset-2"
         >
-          <span className={`flex w-full min-w-0 flex-col items-center ${TEXT_COLOURS[tone] ?? ''}`}>
-            {(isLarge || !hasTimer) && <Icon size={isLarge ? 20 : 13} aria-hidden="true" />}
-            <b className={`max-w-[82%] truncate ${isLarge ? 'text-heading/5' : 'text-prominent/4'}`}>{name}</b>
-            <span className={`px-1 font-semibold ${text}`}>{role}</span>
-            {term !== undefined && (
-              <span data-hint={t`Term: a number that rises with every election`} className={text}>
-                {t`Term ${term}`}
-              </span>
-            )}
+          <span
+            data-role={tone}
+            className={tone === 'leader' ? 'node-role inset-0 z-auto!' : 'grid size-full place-items-center'}
+          >
+            <span className={`flex w-full min-w-0 flex-col items-center ${TEXT_COLOURS[tone] ?? ''}`}>
+              {(isLarge || !hasTimer) && <Icon size={isLarge ? 20 : 13} aria-hidden="true" />}
+              <b className={`max-w-[82%] truncate ${isLarge ? 'text-heading/5' : 'text-prominent/4'}`}>{name}</b>
+              <span className={`px-1 font-semibold ${text}`}>{role}</span>
+              {term !== undefined && (
+                <span data-hint={t`Term: a number that rises with every election`} className={text}>
+                  {t`Term ${term}`}
+                </span>
+              )}
+            </span>
           </span>
-        </span>
-        {hasTimer && <ElectionRing node={name} isLarge />}
+          {hasTimer && <ElectionRing node={name} isLarge />}
+        </button>
         {hasTimer && <TimeLeft name={name} hasWords={isLarge} />}
         <StatusTag manager={manager} summary={summary} isLarge={isLarge} />
-      </button>
+      </div>
       <ManagerButtons manager={manager} isOn={summary.power} box={button} hasLabels={hasButtonLabel} />
     </div>
   );

@@ -3,6 +3,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useMemo } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { withShownWords } from '../../components/label-in-name.ts';
 import { nameLookupOf } from '../../narration/event-subjects.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { eventsShown, historyKey, useCluster } from '../../state/cluster-store.ts';
@@ -103,7 +104,7 @@ function LaneLabel(props: { lane: Lane; text: string; width: number; isOneLine: 
     <button
       type="button"
       {...objectProps(`task:${current?.task}`)}
-      aria-label={summary}
+      aria-label={withShownWords(summary, text, node !== lane.label && node)}
       data-hint={summary}
       className={`flex-none pr-1 pl-4 text-left text-small/3.5 wrap-anywhere hover:bg-raise in-data-compact:-mt-px phone:min-h-11 ${lane.isChanging ? 'font-bold text-accent' : 'font-semibold'}`}
       style={{ width }}

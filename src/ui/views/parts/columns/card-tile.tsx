@@ -2,6 +2,7 @@
 import { plural } from '@lingui/core/macro';
 import type { CSSProperties, JSX, PropsWithChildren } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
+import { withShownWords } from '../../../components/label-in-name.ts';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import type { Point } from '../../../state/geometry.ts';
 import { boxStyle } from '../../shared/geometry.ts';
@@ -43,17 +44,15 @@ export function CardTile({
   origin,
   canKill,
   subject,
-  children,
-}: PropsWithChildren<Props & { placed: PlacedTile }>): JSX.Element {
+  ...extras
+}: PropsWithChildren<Props & { placed: PlacedTile; childrenText?: string }>): JSX.Element {
   const { tile, box, face, queue, counted } = placed;
   const style = boxStyle({ ...box, x: box.x - origin.x, y: box.y - origin.y });
   const isSubject = (counted ?? [tile]).some(({ ref }) => subject.includes(ref));
   const highlight = useTileHighlight(tile) ?? (isSubject ? 'subject' : undefined);
   if (counted) return <CountedTile {...placed} counted={counted} isSubject={isSubject} style={style} />;
   return (
-    <TaskTile tile={tile} face={face} queue={queue} highlight={highlight} canKill={canKill} style={style}>
-      {children}
-    </TaskTile>
+    <TaskTile tile={tile} face={face} queue={queue} highlight={highlight} canKill={canKill} style={style} {...extras} />
   );
 }
 
@@ -80,7 +79,7 @@ function CountedTile({ tile, face, counted, isSubject, style }: CountedProps): J
           8,
         )}`}
       >
-        <button type="button" aria-label={description} className="task-face">
+        <button type="button" aria-label={withShownWords(description, ...face.lines)} className="task-face">
           {face.icon && <TaskIcon kind={tile.kind} state={face.icon === 'state' ? tile.look : undefined} />}
           <span className="task-words text-center">
             <b>{face.lines.join('\n')}</b>

@@ -1,6 +1,7 @@
 /** Renders the published ports on the edges of the node cards, and the lines that lead to them from the clients. */
 import { t } from '@lingui/core/macro';
 import type { ComponentProps, JSX } from 'react';
+import { withShownWords } from '../../../components/label-in-name.ts';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import { boxStyle, pathOf, roundedPathOf } from '../../shared/geometry.ts';
 import { useIsPortInStep } from '../highlight.ts';
@@ -49,7 +50,7 @@ interface Props {
 export function PortLabel({ card, port, action, isPassed }: Props): JSX.Element {
   const { name, isReachable, blockedPorts } = card.node;
   const { mode, numbers, label } = port;
-  const { hint, ...button } = action ?? {};
+  const { hint, 'aria-label': actionName = '', ...button } = action ?? {};
   const shared = {
     className: 'wired-port',
     style: boxStyle(portBox(port)),
@@ -64,7 +65,11 @@ export function PortLabel({ card, port, action, isPassed }: Props): JSX.Element 
   };
   return (
     <Tooltip content={action ? `${portHint(card, port)} · ${hint}` : portHint(card, port)}>
-      {action ? <button type="button" data-action {...button} {...shared} /> : <span {...shared} />}
+      {action ? (
+        <button type="button" data-action aria-label={withShownWords(actionName, label)} {...button} {...shared} />
+      ) : (
+        <span {...shared} />
+      )}
     </Tooltip>
   );
 }
