@@ -1,9 +1,9 @@
 /** Autosave as the page sees it: summaries of the entries, and the view state that is saved with them. */
 
 import type { Micros } from './events.ts';
+import { fieldsOf } from './fields-of.ts';
 import type { SAVED_VIEW_KEY } from './saved-view-key.ts';
 import type { UserAction } from './undo.ts';
-import { fieldsOf } from './untrusted.ts';
 
 /** A named point in time. */
 export interface SavedBookmark {

@@ -3,9 +3,8 @@
  * long texts and lists are truncated. Nothing here throws. This file imports valibot, so the first picture must not import it.
  */
 import * as v from 'valibot';
-
-/** An untrusted object. Its keys are only read by name. */
-export type Fields = Readonly<Record<string, unknown>>;
+import { type Fields, fieldsOf } from './fields-of.ts';
+import { isRecord } from './is-record.ts';
 
 /** Longer texts (names, messages, labels) are truncated. */
 export const MAX_TEXT = 400;
@@ -13,22 +12,13 @@ export const MAX_TEXT = 400;
 export const MAX_LIST = 200;
 
 /** Valibot's own object schemas also accept arrays. */
-export const jsonObject = v.custom<Fields>(
-  (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
-);
+export const jsonObject = v.custom<Fields>(isRecord);
 
 const anyText = v.string();
 const finite = v.pipe(v.number(), v.finite());
 const timeText = v.pipe(anyText, v.maxLength(63));
 const objectId = v.pipe(anyText, v.regex(/^[a-z0-9]{1,64}$/i));
 const label = v.tuple([anyText, anyText]);
-
-const noFields: Fields = Object.freeze({});
-
-/** Returns the value if it is an object, and an empty object otherwise. */
-export function fieldsOf(value: unknown): Fields {
-  return v.is(jsonObject, value) ? value : noFields;
-}
 
 /** Reads a nested object. */
 export const inner = (fields: Fields, key: string): Fields => fieldsOf(own(fields, key));

@@ -1,7 +1,7 @@
 /** Finds the pages of a tutorial, and their order, in a folder or in Killercoda's `index.json`. */
 import { t } from '@lingui/core/macro';
 import { parseJson } from '../../lib/parse-json.ts';
-import { fieldsOf } from '../../protocol/untrusted.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
 import { splitFrontMatter } from './is-sheet.ts';
 import { isSamePage, locationInFolder } from './pages.ts';
 import type { SheetPage } from './sheet.ts';

@@ -1,6 +1,7 @@
 /** The `inspect` check: reads one field of an Engine API response on a copy of the cluster. */
 import { t } from '@lingui/core/macro';
-import { fieldsOf, text } from '../../protocol/untrusted.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
+import { text } from '../../protocol/untrusted.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { managerOf } from '../../stacks/failure-test/standing.ts';

@@ -5,7 +5,8 @@
  */
 import { API_VERSION, compareVersions } from '../../docker/docker-version.ts';
 import type { ApiResponse } from '../../protocol/api.ts';
-import { fieldsOf, text } from '../../protocol/untrusted.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
+import { text } from '../../protocol/untrusted.ts';
 
 export class ApiVersion {
   /** The start of every path, such as `/v1.47`. Null until a ping has been answered. */

@@ -5,7 +5,8 @@
  * Source: Engine API 1.41, `/events` (scope swarm: node, service) and the list endpoints.
  */
 
-import { fieldsOf, idOf, inner, text } from '../../protocol/untrusted.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
+import { idOf, inner, text } from '../../protocol/untrusted.ts';
 import { type DaemonClient, DaemonError } from './daemon-client.ts';
 import type { ManagerPool } from './manager-pool.ts';
 import { lostQuorumIn, type Outage, outageOf } from './outage.ts';

@@ -4,7 +4,8 @@
  */
 
 import { parseJson } from '../../lib/parse-json.ts';
-import { fieldsOf, idOf, inner, text } from '../../protocol/untrusted.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
+import { idOf, inner, text } from '../../protocol/untrusted.ts';
 import { type DaemonClient, DaemonError } from './daemon-client.ts';
 import { lostQuorumIn, type Outage, outageOf } from './outage.ts';
 import type { WallClock } from './wall-clock.ts';

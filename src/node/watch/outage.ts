@@ -3,8 +3,10 @@
  * about the swarm hang for up to 20 s and later fail at once.
  * Source: `swarmkit: manager/state/raft/raft.go LeaderConn`; `moby: daemon/cluster/cluster.go swarmRequestTimeout`.
  */
+
+import { fieldsOf } from '../../protocol/fields-of.ts';
 import type { StaleView } from '../../protocol/snapshot.ts';
-import { fieldsOf, inner, text } from '../../protocol/untrusted.ts';
+import { inner, text } from '../../protocol/untrusted.ts';
 import { DaemonError } from './daemon-client.ts';
 
 export type Outage = Pick<StaleView, 'cause' | 'reason'>;

@@ -5,9 +5,10 @@
  */
 import { createHash } from 'node:crypto';
 import type { SpecChanges } from '../../protocol/event-payloads.ts';
+import type { Fields } from '../../protocol/fields-of.ts';
 import { portName, type Settings, STACK_IMAGE, settingChanges } from '../../protocol/setting-changes.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';
-import { type Fields, inner, labels, list, number, text, texts } from '../../protocol/untrusted.ts';
+import { inner, labels, list, number, text, texts } from '../../protocol/untrusted.ts';
 
 export interface SpecSummary {
   /** The digest of the whole spec. */

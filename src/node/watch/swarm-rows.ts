@@ -5,6 +5,7 @@
  */
 
 import type { Micros } from '../../protocol/events.ts';
+import { type Fields, fieldsOf } from '../../protocol/fields-of.ts';
 import type {
   HostPortView,
   MachineView,
@@ -15,20 +16,7 @@ import type {
 } from '../../protocol/snapshot.ts';
 import { ENDED_STATES, labelFields, policyFields, TASK_STATES } from '../../protocol/snapshot.ts';
 import { claimFields } from '../../protocol/task-claims.ts';
-import {
-  type Fields,
-  fieldsOf,
-  flag,
-  idOf,
-  inner,
-  labels,
-  list,
-  number,
-  text,
-  texts,
-  time,
-  word,
-} from '../../protocol/untrusted.ts';
+import { flag, idOf, inner, labels, list, number, text, texts, time, word } from '../../protocol/untrusted.ts';
 import { mask } from './mask-objects.ts';
 import { type SpecSummary, summariseSpec } from './spec-changes.ts';
 

@@ -6,10 +6,11 @@
 
 import type { ApiRequest } from '../../protocol/api.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
 import { NO_OUTAGES } from '../../protocol/outage-span.ts';
 import type { Snapshot, SnapshotDelta } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
-import { fieldsOf, text } from '../../protocol/untrusted.ts';
+import { text } from '../../protocol/untrusted.ts';
 import type {
   PageCall,
   PageCallResult,

@@ -5,9 +5,10 @@
  */
 import type { ApiRequest } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
 import type { WorldReply } from '../../protocol/network-call.ts';
 import type { ReplayDifference } from '../../protocol/replay.ts';
-import { fieldsOf, text } from '../../protocol/untrusted.ts';
+import { text } from '../../protocol/untrusted.ts';
 import type { Branch } from '../history/time-travel.ts';
 import { isWrite } from '../saved/outcome.ts';
 import type { SavedBranch } from '../saved/saved-session.ts';

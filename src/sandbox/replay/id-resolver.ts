@@ -4,8 +4,8 @@
  * failing both, the object whose id lies closest in the random stream.
  */
 import type { ApiRequest } from '../../protocol/api.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
 import type { DirectoryEntry } from '../../protocol/replay.ts';
-import { fieldsOf } from '../../protocol/untrusted.ts';
 import type { SessionInput } from '../simulation/recording.ts';
 import type { World } from '../simulation/world.ts';
 

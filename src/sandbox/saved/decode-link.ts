@@ -1,7 +1,8 @@
 /** Reads a share link, which is as untrusted as a session file. See `link-format.ts`. */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
-import { fieldsOf, jsonObject } from '../../protocol/untrusted.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
+import { jsonObject } from '../../protocol/untrusted.ts';
 import { MAX_INPUTS } from '../simulation/recording.ts';
 import { type InputColumns, LINK_PREFIX, LINK_PREFIX_V1 } from './link-format.ts';
 import { decompress, TooLarge } from './link-packing.ts';

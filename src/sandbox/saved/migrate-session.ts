@@ -1,6 +1,6 @@
 /** Gives a saved session of any release today's shape. No other code knows an earlier one. */
 import { EARLIER_RULES, type EarlierRules, rulesOfVersion } from '../../protocol/earlier-rules.ts';
-import { fieldsOf } from '../../protocol/untrusted.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
 
 /** Before this engine version, a `machine-create` without `reachable` meant `reachable: false`. */
 const REACHABLE_BY_DEFAULT = 15;

@@ -1,6 +1,6 @@
 /** Reads the shells' files from a link, a session file or an autosave. */
 import * as v from 'valibot';
-import { fieldsOf } from '../../protocol/untrusted.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
 import type { SavedFiles } from './saved-files.ts';
 
 const path = v.pipe(v.string(), v.startsWith('/'));

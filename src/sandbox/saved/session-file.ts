@@ -6,7 +6,7 @@
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import type { Micros } from '../../protocol/events.ts';
-import { fieldsOf } from '../../protocol/untrusted.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
 import { migrateSession } from './migrate-session.ts';
 import { InvalidSessionError, type SavedSession } from './saved-session.ts';
 import { branchSchema, inputSchema, sessionSchema } from './session-schema.ts';

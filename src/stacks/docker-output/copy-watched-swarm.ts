@@ -1,8 +1,9 @@
 /** Reads a watched swarm through its Engine API and turns it into a scenario, for "Continue in the simulator". */
 import { t } from '@lingui/core/macro';
 import type { ApiResponse } from '../../protocol/api.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
 import type { StaleCause } from '../../protocol/stale-cause.ts';
-import { fieldsOf, inner, text } from '../../protocol/untrusted.ts';
+import { inner, text } from '../../protocol/untrusted.ts';
 import { hasUnfinishedUpdate } from './imported-update.ts';
 import { type SwarmCopy, scenarioFromDocker } from './scenario-from-docker.ts';
 

@@ -1,7 +1,8 @@
 /** Turns inspected nodes into the hosts of a scenario, and notes what could not be kept. */
 import { t } from '@lingui/core/macro';
+import type { Fields } from '../../protocol/fields-of.ts';
 import type { StartHost } from '../../protocol/start.ts';
-import { type Fields, inner, labels, number, text, word } from '../../protocol/untrusted.ts';
+import { inner, labels, number, text, word } from '../../protocol/untrusted.ts';
 
 export const hostnameOf = (node: Fields): string => text(inner(node, 'Description'), 'Hostname');
 

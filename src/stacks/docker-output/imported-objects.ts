@@ -1,8 +1,9 @@
 /** Writes the requests that create inspected services again, with the networks, secrets and configs that they use. */
 import { t } from '@lingui/core/macro';
 import { encodeBase64, utf8Bytes } from '../../lib/base64.ts';
+import type { Fields } from '../../protocol/fields-of.ts';
 import type { StartRequest } from '../../protocol/start.ts';
-import { type Fields, flag, inner, labels, list, text } from '../../protocol/untrusted.ts';
+import { flag, inner, labels, list, text } from '../../protocol/untrusted.ts';
 import { type ImportedUpdate, withoutDigest } from './imported-update.ts';
 
 /** Every host has these networks. */

@@ -3,8 +3,9 @@
 import { t } from '@lingui/core/macro';
 import { pullFailureIn } from '../../docker/pull-failure.ts';
 import { deepEqual } from '../../lib/deep-equal.ts';
+import type { Fields } from '../../protocol/fields-of.ts';
 import { type StartUpdate, UPDATE_STATES } from '../../protocol/start.ts';
-import { type Fields, inner, list, number, text, texts, time } from '../../protocol/untrusted.ts';
+import { inner, list, number, text, texts, time } from '../../protocol/untrusted.ts';
 
 /** Its specs are still those of the original. */
 export type ImportedUpdate = StartUpdate;

@@ -3,7 +3,8 @@
  * turns them into the part of the inspect output that they reveal. Rows are matched by their words and not by their
  * columns, because chat programs collapse spaces.
  */
-import { type Fields, text } from '../../protocol/untrusted.ts';
+import type { Fields } from '../../protocol/fields-of.ts';
+import { text } from '../../protocol/untrusted.ts';
 
 const NODE_ROW =
   /^(?:([a-z0-9]{12,25}) )?(?:\* )?(\S+) (?:Accepted )?(Ready|Down|Unknown|Disconnected) (Active|Pause|Drain)\b ?(Leader|Reachable|Unreachable)?/i;

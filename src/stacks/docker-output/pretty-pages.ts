@@ -4,7 +4,7 @@
  */
 import { parseDuration } from '../../lib/go-template/go-duration.ts';
 import { memoryBytesOrNull } from '../../lib/memory-bytes.ts';
-import type { Fields } from '../../protocol/untrusted.ts';
+import type { Fields } from '../../protocol/fields-of.ts';
 import { isFence, isPromptLine } from './pasted-text.ts';
 
 /** The headings that end the section before them. */

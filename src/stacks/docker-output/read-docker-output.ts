@@ -3,7 +3,8 @@
  * `--pretty` pages, tables and JSON lines. Objects are recognised by their fields. Prompts between them are skipped.
  */
 import { plural, t } from '@lingui/core/macro';
-import { type Fields, fieldsOf, inner, text } from '../../protocol/untrusted.ts';
+import { type Fields, fieldsOf } from '../../protocol/fields-of.ts';
+import { inner, text } from '../../protocol/untrusted.ts';
 import { jsonDocuments } from './json-documents.ts';
 import { objectOfJsonLine, objectOfRow } from './listings.ts';
 import { cleanPastedText } from './pasted-text.ts';

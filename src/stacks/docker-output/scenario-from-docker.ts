@@ -6,9 +6,10 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { CallError } from '../../protocol/call-error.ts';
+import { type Fields, fieldsOf } from '../../protocol/fields-of.ts';
 import { COPIED_SWARM } from '../../protocol/import.ts';
 import type { Start } from '../../protocol/start.ts';
-import { type Fields, fieldsOf, flag, idOf, inner, time, word } from '../../protocol/untrusted.ts';
+import { flag, idOf, inner, time, word } from '../../protocol/untrusted.ts';
 import { constraintRewriter, hostnameOf, importedHosts, isLost } from './imported-hosts.ts';
 import { importedObjects } from './imported-objects.ts';
 import { importedUpdate } from './imported-update.ts';

@@ -1,7 +1,7 @@
 /** Says which place each text has in saved work and in the objects of the Engine API. */
 import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../lib/base64.ts';
 import { parseJson } from '../../lib/parse-json.ts';
-import { type Fields, fieldsOf } from '../../protocol/untrusted.ts';
+import { type Fields, fieldsOf } from '../../protocol/fields-of.ts';
 import { rewriteMisplaced } from './misplaced-password.ts';
 import type { Holder, Place, PlaceKind, Rewrite } from './place.ts';
 

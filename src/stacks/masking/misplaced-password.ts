@@ -1,6 +1,6 @@
 /** After `-e PASSWORD= word` or `-e PASSWORD word`, Docker takes the password for the image, and the image for an argument. */
 import { isWellKnown } from '../../images/catalogue/spelling.ts';
-import type { Fields } from '../../protocol/untrusted.ts';
+import type { Fields } from '../../protocol/fields-of.ts';
 import { isCredentialName } from './credentials.ts';
 import { isIdentifier } from './harmless-words.ts';
 import type { Rewrite } from './place.ts';

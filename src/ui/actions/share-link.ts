@@ -1,8 +1,8 @@
 /** Creates a link to the state that is shown, and opens sessions (recorded clusters) from a URL, link or file. */
 
 import { parseJson } from '../../lib/parse-json.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
 import type { KeptValues, SharedItem } from '../../protocol/import.ts';
-import { fieldsOf } from '../../protocol/untrusted.ts';
 import type { SessionSource, SharedScreen } from '../../protocol/worker-messages.ts';
 import { activityReady, useActivity } from '../state/activity/activity.ts';
 import { useCluster } from '../state/cluster-store.ts';

@@ -1,6 +1,6 @@
 /** Gives the page's state in an autosave today's shape: its activity, its student and its steps' histories. */
 import type { SavedView } from '../../protocol/autosave.ts';
-import { fieldsOf } from '../../protocol/untrusted.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
 
 /** The page validates the result, so whatever is malformed is passed on. Migrating twice changes nothing. */
 export function migrateView(saved: unknown): SavedView {

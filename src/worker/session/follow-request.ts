@@ -3,8 +3,8 @@
 import { t } from '@lingui/core/macro';
 import { requiredCode } from '../../lib/required-code.ts';
 import { CallError } from '../../protocol/call-error.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
 import type { RequestRef } from '../../protocol/request-story.ts';
-import { fieldsOf } from '../../protocol/untrusted.ts';
 import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
 import type { SessionContext } from './session-context.ts';
 

@@ -6,8 +6,8 @@
 import { t } from '@lingui/core/macro';
 import { requiredCode } from '../../lib/required-code.ts';
 import { CallError } from '../../protocol/call-error.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
 import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
-import { fieldsOf } from '../../protocol/untrusted.ts';
 import type { AnswerOf, AutosaveOutcome, PageCall } from '../../protocol/worker-messages.ts';
 import { countUserInputs } from '../../sandbox/history/ambient-clients.ts';
 import { type OpenedSession, replaySavedSession } from '../../sandbox/replay/replay-session.ts';

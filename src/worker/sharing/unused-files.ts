@@ -1,9 +1,9 @@
 /** Takes the files that an imported stack does not use out of saved work. Earlier releases kept the whole folder. */
 
 import { CallError } from '../../protocol/call-error.ts';
+import { fieldsOf } from '../../protocol/fields-of.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import type { Start } from '../../protocol/start.ts';
-import { fieldsOf } from '../../protocol/untrusted.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
 import { nameOf } from '../../shell/os/paths.ts';
 import { loginEnvironment } from '../../shell/shell.ts';

@@ -2,7 +2,7 @@
 
 import type * as api from '../../../docker/engine-api.ts';
 import { execCreateRequest, execStartRequest } from '../../../docker/go-types/requests.ts';
-import { fieldsOf } from '../../../protocol/untrusted.ts';
+import { fieldsOf } from '../../../protocol/fields-of.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { execAction } from '../../runtime/container.ts';
 import { EXEC_TIME } from '../../runtime/runtime.ts';

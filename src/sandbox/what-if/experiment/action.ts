@@ -6,8 +6,9 @@
 import type { ApiRequest } from '../../../protocol/api.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { type Fault, hostsOfFault } from '../../../protocol/faults.ts';
+import { fieldsOf } from '../../../protocol/fields-of.ts';
 import type { DirectoryEntry } from '../../../protocol/replay.ts';
-import { fieldsOf, text } from '../../../protocol/untrusted.ts';
+import { text } from '../../../protocol/untrusted.ts';
 import type { Circumstances } from '../../../protocol/what-if.ts';
 import { SECOND, type Trial } from '../../copy/trial.ts';
 import { isChange } from '../../history/action-log.ts';

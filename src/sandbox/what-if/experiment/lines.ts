@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { CallError } from '../../../protocol/call-error.ts';
 import { readFault } from '../../../protocol/fault-syntax.ts';
 import type { Fault } from '../../../protocol/faults.ts';
-import { fieldsOf } from '../../../protocol/untrusted.ts';
+import { fieldsOf } from '../../../protocol/fields-of.ts';
 import type { CommandRunner } from '../../commands/command-runner.ts';
 import { refuseLarge } from '../../copy/run-copies.ts';
 import { SECOND, type Trial, type TrialPlatform } from '../../copy/trial.ts';

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import type { SavedView } from '../../../protocol/autosave.ts';
-import { fieldsOf } from '../../../protocol/untrusted.ts';
+import { fieldsOf } from '../../../protocol/fields-of.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import type { ActivityOf } from '../../state/activity/record.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';

@@ -1,6 +1,6 @@
 /** Finds the autosave from which a lesson, an item of homework or a lab sheet resumes. */
 import { type AutosaveSummary, hasWork } from '../../../protocol/autosave.ts';
-import { fieldsOf } from '../../../protocol/untrusted.ts';
+import { fieldsOf } from '../../../protocol/fields-of.ts';
 import { type ActivityOf, recordIn } from './record.ts';
 
 /** `text` is missing if the sheet could not be fetched, or if only the digest of its share link (`moment`) counts. */

@@ -1,7 +1,7 @@
 /** Defines the activity (what the page is being used for) as the browser's history and autosaves store it. */
 import type { Talk } from '../../../course/talks/talk.ts';
 import type { SavedView } from '../../../protocol/autosave.ts';
-import { fieldsOf } from '../../../protocol/untrusted.ts';
+import { fieldsOf } from '../../../protocol/fields-of.ts';
 import type { Comparison } from '../comparison-plan.ts';
 
 /** The page's activity, with its position. Steps, stops and positions count from 0. */
