@@ -4,3 +4,9 @@ export interface GeneratedFile {
   path: string;
   text: string;
 }
+
+/** The same for a file that is not text. */
+export interface GeneratedBinary {
+  path: string;
+  bytes: Buffer;
+}

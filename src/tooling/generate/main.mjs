@@ -3,6 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { ensurePackages } from '../ensure.mjs';
 import { importSource } from '../import-source.mjs';
 
+/** @typedef {import('./generated-file.ts').GeneratedFile | import('./generated-file.ts').GeneratedBinary} Generated */
+
 /** Each is loaded only when those before it have written their files, because it may import or read them. */
 const GENERATORS = [
   'finding-tables',
@@ -10,16 +12,18 @@ const GENERATORS = [
   'finding-codes',
   'built-in-words',
   'manual-lists',
+  'typefaces',
   'symbol-fonts',
 ];
 
 ensurePackages();
 for (const name of GENERATORS) {
-  /** @type {{ generate(): import('./generated-file.ts').GeneratedFile[] | Promise<import('./generated-file.ts').GeneratedFile[]> }} */
+  /** @type {{ generate(): Generated[] | Promise<Generated[]> }} */
   const { generate } = await importSource(`src/tooling/generate/${name}.ts`);
-  for (const { path, text } of await generate()) {
-    const isCurrent = readFileSync(path, 'utf8') === text;
-    if (!isCurrent) writeFileSync(path, text);
-    console.log(`${isCurrent ? 'current' : 'written'}  ${path}`);
+  for (const file of await generate()) {
+    const bytes = 'text' in file ? Buffer.from(file.text) : file.bytes;
+    const isCurrent = readFileSync(file.path).equals(bytes);
+    if (!isCurrent) writeFileSync(file.path, bytes);
+    console.log(`${isCurrent ? 'current' : 'written'}  ${file.path}`);
   }
 }

@@ -1,8 +1,10 @@
-/** The package has no types. These cover what `symbol-fonts.ts` uses. */
+/** The package has no types. These cover what the generators use. */
 declare module 'subset-font' {
   interface Options {
     targetFormat: 'sfnt' | 'woff2';
     noLayoutClosure?: boolean;
+    keepFeatures?: string[];
+    variationAxes?: Record<string, { min: number; max: number }>;
     noHinting?: boolean;
     dropTables?: string[];
   }

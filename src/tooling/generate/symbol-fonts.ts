@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import * as harfbuzz from 'harfbuzzjs';
 import subsetFont from 'subset-font';
 import type { GeneratedFile } from './generated-file.ts';
+import { CODE_FONT, TEXT_FONT } from './typefaces.ts';
 
 const read = (...path: string[]): Buffer => readFileSync(join(...path));
 const dejaVu = (name: string): Buffer => read('node_modules/dejavu-fonts-ttf/ttf', `${name}.ttf`);
@@ -63,10 +64,8 @@ const HEADER = `/*
 
 export async function generate(): Promise<GeneratedFile[]> {
   const characters = nonAsciiCharactersInSources();
-  const [textFont, codeFont] = String(read('src/ui/look/fonts.css')).match(/@fontsource[^"]+/g) ?? [];
-  if (!textFont || !codeFont) throw new Error('fonts.css must name a font for text and one for code');
-  const missingInText = await missingFrom(read('node_modules', textFont), characters);
-  const missingInCode = await missingFrom(read('node_modules', codeFont), characters);
+  const missingInText = await missingFrom(read(TEXT_FONT), characters);
+  const missingInCode = await missingFrom(read(CODE_FONT), characters);
   const [sans, mono] = [dejaVu('DejaVuSans'), dejaVu('DejaVuSansMono')];
   const notMonospaced = await missingFrom(mono, missingInCode);
   const proportional = [...new Set([...missingInText, ...notMonospaced])];

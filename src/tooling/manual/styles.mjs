@@ -23,8 +23,8 @@ export function styles(name = 'manual.css', furtherRules = []) {
     'tooling/manual/manual.css',
   ].map(read);
   const sheet = [tokens, lightRules(tokens), ...others, ...furtherRules].join('\n');
-  const local = sheet.replaceAll(/@fontsource-variable\/[^"]+/g, (font) => {
-    files.set(basename(font), readFileSync(join(root, 'node_modules', font)));
+  const local = sheet.replaceAll(/\.\/typefaces\/[^"]+/g, (font) => {
+    files.set(basename(font), readFileSync(join(root, 'src/ui/look', font)));
     return basename(font);
   });
   return files.set(name, local);
