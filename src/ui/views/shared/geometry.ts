@@ -60,6 +60,22 @@ export function pointAlong(line: Polyline, travelled: number): Point & { leftwar
   return { ...line.at(-1)!, leftwards };
 }
 
+/** Returns the point at which each whole `step` along a line begins. */
+export function pointsEvery(step: number, line: Polyline): Point[] {
+  const points: Point[] = [];
+  let passed = 0;
+  for (let index = 1; index < line.length; index++) {
+    const [from, to] = [line[index - 1]!, line[index]!];
+    const length = distance(from, to);
+    while (points.length * step < passed + length) {
+      const share = (points.length * step - passed) / length;
+      points.push({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share });
+    }
+    passed += length;
+  }
+  return points.slice(0, Math.floor(passed / step));
+}
+
 const ARROWHEAD_LENGTH = 9;
 
 /** Appends three points that draw an arrowhead at the line's end. */

@@ -6,7 +6,7 @@
 import type { Box } from '../../../state/geometry.ts';
 import { partitionSidesOf, restoreButtonCandidates, wallsOf } from '../../parts/columns/areas.ts';
 import { LINE_HEIGHT, SMALL_FONT_SIZE } from '../../parts/sizes.ts';
-import { lengthOf, type Measure, type Polyline, pointAlong } from '../../shared/geometry.ts';
+import { lengthOf, type Measure, type Polyline, pointAlong, translated } from '../../shared/geometry.ts';
 import { arcOf } from '../layout/arcs.ts';
 import { breakFraction, raftBandOf } from '../layout/groups.ts';
 import type { Layout } from '../layout/layout.ts';
@@ -91,11 +91,7 @@ function messageNames(layout: Layout, measure: Measure): LabelRequest[] {
     const [w, h] = [measure(text, SMALL_FONT_SIZE, 600) + 8, LINE_HEIGHT];
     // It stands outside the arc, where that comes down.
     const side = Math.sign(line.at(-1)!.x - line[0]!.x);
-    const places = [...boxesAlong(line, 1 - 28 / lengthOf(line), { text, w, h })].map((place) => ({
-      ...place,
-      x: place.x + (side * w) / 2,
-      y: place.y - h / 2 - 1,
-    }));
-    return { kind: 'mark', of: mark, places };
+    const beside = line.map((point) => translated(point, { x: (side * w) / 2, y: -h / 2 - 1 }));
+    return { kind: 'mark', of: mark, places: boxesAlong(beside, 1 - 28 / lengthOf(line), { text, w, h }) };
   });
 }

@@ -5,7 +5,7 @@ import { zoneFramesOf } from '../../parts/columns/areas.ts';
 import { swapIfSideways } from '../../parts/columns/frame.ts';
 import { SMALL_FONT_SIZE } from '../../parts/sizes.ts';
 import { portBox } from '../../parts/wiring/port-boxes.ts';
-import { lengthOf, type Measure, pointAlong } from '../../shared/geometry.ts';
+import { type Measure, pointsEvery } from '../../shared/geometry.ts';
 import { type Obstacle, placeLabels } from '../../shared/labels/place-labels.ts';
 import { arcOf } from '../layout/arcs.ts';
 import type { Card, Layout } from '../layout/layout.ts';
@@ -37,10 +37,9 @@ const avoidsLines = ({ kind }: LabelRequest): boolean => kind === 'belief' || ki
 
 /** Returns obstacles for the lines: points along the arcs between nodes, and one box over the network lines. */
 function lineObstacles(layout: Layout): Box[] {
-  const points = linksOf(layout.model).flatMap(({ from, to }) => {
-    const arc = arcOf(layout, from, to) ?? [];
-    return Array.from({ length: lengthOf(arc) / 8 }, (_, index) => ({ ...pointAlong(arc, index * 8), w: 1, h: 1 }));
-  });
+  const points = linksOf(layout.model).flatMap(({ from, to }) =>
+    pointsEvery(8, arcOf(layout, from, to) ?? []).map(({ x, y }) => ({ x, y, w: 1, h: 1 })),
+  );
   return [...points, swapIfSideways(layout, { x: 0, y: layout.tasksEnd + 4, w: layout.width + layout.height, h: 40 })];
 }
 

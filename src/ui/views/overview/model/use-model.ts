@@ -1,6 +1,7 @@
 /** Keeps the Overview's model up to date, and renders React again only when something that it shows has changed. */
 
 import { useEffect, useState } from 'react';
+import { shallow } from 'zustand/shallow';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
 import { filterSnapshot, useFilter } from '../../../state/filter.ts';
@@ -21,8 +22,13 @@ const THROTTLE = { tasks: 120, intervalMs: 250 } as const;
 /** `too large`: only the map can show the cluster. Null: there is no snapshot yet. */
 export type ModelState = OverviewModel | 'too large' | null;
 
+/** The stores that the model is built from, besides the cluster's. */
+const SETTINGS = [usePreview, useDrawings, useLayers, useFilter, usePendingTerms] as const;
+const currentInputs = (): unknown[] => [useCluster, ...SETTINGS].map((store) => store.getState());
+
 export function useOverviewModel(): ModelState {
   const [model, setModel] = useState(currentModel);
+  const [firstInputs] = useState(currentInputs);
   useEffect(() => {
     let shownJson = '';
     const update = (): void => {
@@ -31,7 +37,7 @@ export function useOverviewModel(): ModelState {
       if (text !== shownJson) setModel(next);
       shownJson = text;
     };
-    update();
+    if (!shallow(firstInputs, currentInputs())) update();
     const updateSoon = throttled(update, THROTTLE.intervalMs);
     const unsubscribes = [
       updateSoon.cancel,
@@ -41,16 +47,12 @@ export function useOverviewModel(): ModelState {
         if (isSameRun && (snapshot?.tasks.length ?? 0) > THROTTLE.tasks) updateSoon(undefined);
         else update();
       }),
-      usePreview.subscribe(update),
-      useDrawings.subscribe(update),
-      useLayers.subscribe(update),
-      useFilter.subscribe(update),
-      usePendingTerms.subscribe(update),
+      ...SETTINGS.map((store) => store.subscribe(update)),
     ];
     return () => {
       for (const stop of unsubscribes) stop();
     };
-  }, []);
+  }, [firstInputs]);
   return model;
 }
 
