@@ -13,7 +13,7 @@ import { JQ_PACKAGE, jqBinary } from './src/tooling/plugins/jq-binary.mjs';
 import { noticesFile } from './src/tooling/plugins/notices-file.ts';
 import { offline } from './src/tooling/plugins/offline.ts';
 import { translations } from './src/tooling/site/build-page.mjs';
-import { activityChunks, chunkOf } from './src/tooling/site/chunks.mjs';
+import { activityChunks, chunkOf, initialChunks } from './src/tooling/site/chunks.mjs';
 import { createCodeParts } from './src/tooling/site/code-parts.mjs';
 import { linkPreview } from './src/tooling/site/link-preview.mjs';
 import { createNotices, STYLE_PACKAGES } from './src/tooling/site/notices.mjs';
@@ -23,9 +23,6 @@ import { firstSnapshot, pageLoading } from './src/tooling/site/page-loading.mjs'
 const language = translations.find((name) => name === process.env.SWARMSCOPE_LANGUAGE);
 /** The plugins that every bundle of the sources needs. */
 const sourcePlugins = (): Plugin[] => [language ? inLanguage(language, import.meta.dirname) : englishMacros, jqBinary];
-
-/** Groups the code for the first paint into two chunks instead of thirty: the imports of `boot.ts`, which runs at once, and the rest. */
-const initialChunks = [chunkOf('first', 'src/ui/app/boot.ts'), { name: 'page', tags: ['$initial'] }];
 
 /** Makes one chunk each of the engine and the shell. A worker cannot preload, so it would find their parts only one after the other. */
 const workerChunks = [

@@ -53,12 +53,19 @@ test('lines that are pasted before the terminal has loaded stay separate command
   await swarm.terminal('node1').expectText('42 pasted');
 });
 
-for (const address of ['./', './?view=raft#top'])
-  test(`${address} says so when the code of the page cannot be loaded @long`, async ({ swarm }) => {
+for (const [address, chunk] of [
+  ['./', 'index'],
+  ['./?view=raft#top', 'index'],
+  ['./', 'libraries'],
+  ['./', 'lower-layers'],
+])
+  test(`${address} says so when the page's chunk ${chunk} cannot be loaded @long`, async ({ swarm }) => {
     const { page } = swarm;
-    await page.route(PAGE_CODE, (route) => route.abort(), { times: 1 });
+    const file = `**/assets/${chunk}-*.js`;
+    await page.route(file, (route) => route.abort());
     await openHtml(page, address);
     await expect(page.getByRole('alert')).toContainText('could not be loaded');
+    await page.unroute(file);
     await page.getByText('Reload the page').click();
     await swarm.terminal('node1').expectText('docker@node1');
     swarm.errors.splice(0);
@@ -75,4 +82,13 @@ test('a command that is edited blindly reaches the terminal, also after a click 
   release();
   await swarm.terminal('node1').expectText('Reachable');
   await expect(page.getByRole('dialog')).toHaveCount(0);
+});
+
+test('the code for the first picture has no schema library @long', async ({ swarm }) => {
+  const { page } = swarm;
+  const html = await (await page.request.get('./')).text();
+  const files = new Set(html.match(/(?<=(src|href)=")[^"]+\.js(?=")/g));
+  const texts = await Promise.all([...files].map(async (file) => (await page.request.get(file)).text()));
+  expect(texts.some((text) => text.includes('react.portal'))).toBe(true);
+  expect([...files].filter((_, index) => texts[index]!.includes('valibot'))).toEqual([]);
 });

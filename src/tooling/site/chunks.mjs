@@ -37,6 +37,23 @@ function group(name, find) {
 export const chunkOf = (name, ...files) => group(name, (graph) => importsOf(graph, ...files));
 
 export const PAGE = 'src/ui/app/main.tsx';
+
+const UPPER_LAYERS = /\/src\/ui\/(app|features|player|views)\/|\.css$/;
+
+/** @type {(name: string, isMember: (id: string) => boolean) => Group} */
+const partOfPage = (name, isMember) => group(name, (graph) => [...importsOf(graph, PAGE)].filter(isMember));
+
+/**
+ * The code for the first picture. `boot.ts` runs at once. The browser compiles a file only when all of it has arrived,
+ * so the rest is three chunks, of which the first two are compiled while the last is still on its way.
+ */
+export const initialChunks = [
+  chunkOf('first', 'src/ui/app/boot.ts'),
+  partOfPage('libraries', (id) => id.includes('/node_modules/')),
+  partOfPage('lower-layers', (id) => !UPPER_LAYERS.test(id)),
+  { name: 'page', tags: ['$initial'] },
+];
+
 export const LESSON = ['src/ui/player/play/lesson-activity.ts', 'src/ui/app/lesson-column.tsx'];
 export const TALK = ['src/ui/features/presenting/presenter.tsx', 'src/ui/features/presenting/scene-band.tsx'];
 const SHEET = ['src/ui/player/sheet/sheet-activity.ts', 'src/ui/app/sheet-column.tsx'];

@@ -44,7 +44,7 @@ export const firstSnapshot = (translate) => ({
 
 /** As a script's first line, this makes Chromium compile all of it in one pass, and a file even in the background. */
 const COMPILE_HINT = '//# allFunctionsCalledOnLoad\n';
-const COMPILED_AHEAD = ['index', 'common', 'player', 'lesson-activity', 'presenter'];
+const COMPILED_AHEAD = ['libraries', 'lower-layers', 'index', 'common', 'player', 'lesson-activity', 'presenter'];
 
 /**
  * Inlines the loading notices, and starts each download as early as it is useful.
@@ -99,12 +99,17 @@ export function pageLoading(translate, minify, partsOf) {
           ([kind, files]) =>
             files.map((file) => `<link rel="preload" as="${kind}" crossorigin href="${address(file)}">`),
         );
+        // These keep the line busy while the styles are parsed, and run while the rest of the page's code arrives.
+        const lowerLayers = address(/\/lower-layers-.*\.js$/);
+        for (const file of [address(/\/libraries-.*\.js$/), lowerLayers])
+          preloads.push(`<link rel="modulepreload" crossorigin href="${file}">`);
         // It starts the worker at once. When the page imports it, it gets the instance that has already run.
         const boot = `<script type="module" async crossorigin src="${address(/\/boot-.*\.js$/)}"></script>`;
         const body = [
           // This script waits for the styles, so that they do not share the line with the downloads that follow.
           await script('src/ui/app/loading-notices.ts'),
           await script('src/ui/app/early-downloads.ts'),
+          `<script type="module" crossorigin src="${lowerLayers}"></script>`,
           ...(html.match(pageCode) ?? []),
         ];
         return html

@@ -7,6 +7,7 @@ import { i18n } from '#i18n';
 import { followChosenLanguage } from '../actions/language.ts';
 import { loadFonts } from '../state/fonts.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
+import '../look/hidden-parts.css';
 import { App } from './app.tsx';
 import { DownloadNotice } from './download-notice.tsx';
 import '../look/page.css';

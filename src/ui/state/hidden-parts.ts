@@ -1,7 +1,6 @@
 /** Stores the layers and controls that a lesson's step hides. `look/hidden-parts.css` hides their elements. */
 import { create } from 'zustand';
 import type { PagePart } from '../../course/format/page-parts.ts';
-import '../look/hidden-parts.css';
 
 interface HiddenParts {
   hidden: readonly PagePart[];
