@@ -1,21 +1,11 @@
 /** Keeping a lecture as a lesson, and taking that in another browser profile. */
 import { type Browser, expect, type Locator, type Page } from '@playwright/test';
-import type { Snapshot } from '../src/protocol/snapshot.ts';
 import { seriousFindings } from './support/axe.ts';
-import { KeepPage } from './support/keep-page.ts';
+import { endOf, KeepPage } from './support/keep-page.ts';
 import { LessonColumn } from './support/lesson-column.ts';
 import { SwarmPage, test } from './support/swarm-page.ts';
 
 const button = (within: Page | Locator, name: string): Locator => within.getByRole('button', { name, exact: true });
-
-/** The leader, and where each task runs. */
-const endOf = ({ quorum, tasks }: Snapshot): unknown => ({
-  leader: quorum?.leader,
-  tasks: tasks
-    .filter(({ state, desiredState }) => state === 'running' && desiredState === 'running')
-    .map(({ serviceName, slot, machine }) => `${serviceName}.${slot} ${machine}`)
-    .sort(),
-});
 
 async function type(swarm: SwarmPage, host: string, command: string, seconds: number): Promise<void> {
   await (await swarm.openTerminal(host)).enter(command);

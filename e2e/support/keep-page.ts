@@ -1,6 +1,16 @@
 /** The screen that keeps a lecture as a lesson. */
 import { expect, type Locator } from '@playwright/test';
+import type { Snapshot } from '../../src/protocol/snapshot.ts';
 import type { SwarmPage } from './swarm-page.ts';
+
+/** The leader, and where each task runs. */
+export const endOf = ({ quorum, tasks }: Snapshot): unknown => ({
+  leader: quorum?.leader,
+  tasks: tasks
+    .filter(({ state, desiredState }) => state === 'running' && desiredState === 'running')
+    .map(({ serviceName, slot, machine }) => `${serviceName}.${slot} ${machine}`)
+    .sort(),
+});
 
 export class KeepPage {
   readonly screen: Locator;
