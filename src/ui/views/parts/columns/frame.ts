@@ -61,7 +61,7 @@ const ROW = { least: 28, rowFrom: 64, most: 168 } as const;
 /** The heights of the title line, the leader's panel, a zone's bar and the registry. */
 export const EXTRA_HEIGHT = { title: 24, leader: 50, zone: 30, registry: 32 } as const;
 /** A projector's strip above the cards holds half a badge, and perhaps the title line, or low arcs without a title. */
-const PLAIN_STRIP = { nothing: 24, title: 50, sessions: 54 } as const;
+const PLAIN_STRIP = { nothing: 24, title: 58, sessions: 54 } as const;
 /** On a projector, the names of lanes that are this far apart stand below each other. */
 const NAME_PITCH = 16;
 const PHONE_WIDTH = 520;

@@ -14,7 +14,8 @@ export interface Tray {
   tiles: PlacedTile[];
 }
 
-const PADDING = 8;
+/** The room before and after the title together. A task’s halo reaches into it. */
+const PADDING = 21;
 /** With more tasks than this, the tray shows counts instead of names. */
 const MAX_NAMED = 3;
 
@@ -22,8 +23,7 @@ const MAX_NAMED = 3;
 export function placeTray(pending: readonly Tile[], area: Box, measure: Measure): Tray | null {
   if (pending.length === 0) return null;
   const { gap, height: h } = TILE_SIZES.square;
-  const widthOf = (title: string): number =>
-    title ? Math.ceil(measure(title, SMALL_FONT_SIZE, 600)) + 2 * PADDING : 0;
+  const widthOf = (title: string): number => (title ? Math.ceil(measure(title, SMALL_FONT_SIZE, 600)) + PADDING : 0);
   const states = [...new Set(pending.map((tile) => tile.states.at(-1)))];
   const titles = [
     ...(pending.every(({ unplaceable }) => unplaceable) ? [t`Pending: no suitable node`] : []),
