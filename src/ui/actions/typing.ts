@@ -95,7 +95,7 @@ const BEGINS_COMMAND_IN_TALK = /^[ac-ru-z]$/;
  */
 export function isTyped(key: string): boolean {
   const { isShown, isTyping } = useProjectedTerminal.getState();
-  if (isPresenting()) return isShown && (isTyping || BEGINS_COMMAND_IN_TALK.test(key));
+  if (isPresenting()) return isShown && (isTyping || isHoldingText() || BEGINS_COMMAND_IN_TALK.test(key));
   return isComparisonFrame() || document.getElementById('terminal') !== null;
 }
 
