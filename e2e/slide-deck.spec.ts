@@ -170,6 +170,8 @@ test("a scene plays on the deck's keys and hands them back, in both directions",
   const embed = await openScene(page);
   expect(await playThrough(embed, 'PageDown')).toBeGreaterThan(1);
   await expectSlide(page, 'after');
+  // The scene catches up with quick presses.
+  await expect(embed.locator('[aria-label="Presenter"][aria-busy="true"]')).toHaveCount(0);
   expect(await leaderOf(embed)).toMatch(/^node[2-5]$/);
   const end = await nowOf(embed);
 

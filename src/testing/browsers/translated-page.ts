@@ -36,7 +36,7 @@ export async function checkTranslatedPage(
     captions.add(await translation(browser, CAPTION));
   }
   ok(captions.size > 4, `Too few captions: ${[...captions].join('\n')}`);
-  match(await translation(browser, CAPTION), /HAS RECOVERED FROM LOSING NODE1/);
+  match(await translation(browser, CAPTION), /RUN NORMALLY WITHOUT NODE1/);
   passed('translated, every caption up to the recap is current');
 
   await click(browser, TERMINAL);
