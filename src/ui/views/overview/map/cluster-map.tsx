@@ -111,7 +111,12 @@ export default function ClusterMap(): JSX.Element {
         {...diagramHandlers}
         onPointerMove={hover}
       />
-      <canvas className="pointer-events-none absolute inset-0 h-full w-full" ref={upper} />
+      {/* A video draws `data-moving` over all else, where it would hide the labels of a followed request. */}
+      <canvas
+        className="pointer-events-none absolute inset-0 h-full w-full"
+        data-moving={scene?.shown.followed ? undefined : true}
+        ref={upper}
+      />
       {ICON_SHEET}
       {scene && scene.zones.length > 0 && <ZoneButtons scene={scene} />}
       {scene?.shown.followed && (

@@ -10,6 +10,9 @@ import { type MaskTexts, maskedMarkup } from './still.ts';
 import { drawTimerArc, TIMER_ARCS } from './timer-arc.ts';
 
 const SPRITES = '[data-marks] > div';
+/** The map has its sprites and timers on a canvas, and its mini-map above that. */
+const MOVING_CANVAS = 'canvas[data-moving]';
+const ABOVE_CANVAS = `${MOVING_CANVAS} ~ [data-view-controls]`;
 /** The pixels around a sprite's box for its outline and shadow. */
 const SPRITE_MARGIN = 16;
 const CENTRED = { left: '50%', top: '50%', translate: '-50% -50%', transform: 'none' };
@@ -22,6 +25,8 @@ export function frameSize(pixels: number): Size {
   const even = (side: number): number => 2 * Math.round(side / 2);
   return { width: even(offsetWidth * scale), height: even(offsetHeight * scale + clock) };
 }
+
+const outlineOf = ({ left, top, right, bottom }: DOMRect): string => `M${left} ${top}H${right}V${bottom}H${left}Z`;
 
 const createContext = (size: Size): CanvasRenderingContext2D =>
   Object.assign(document.createElement('canvas'), size).getContext('2d', { willReadFrequently: true })!;
@@ -72,7 +77,12 @@ export class FrameCapturer {
     await this.#drawBackdrop(area, scale);
     ctx.drawImage(this.#backdrop.canvas, 0, 0);
     ctx.save();
-    ctx.clip(new Path2D(`M${stage.left} ${stage.top}H${stage.right}V${stage.bottom}H${stage.left}Z`));
+    const covered = [...area.querySelectorAll(ABOVE_CANVAS)].map(inFrame);
+    ctx.clip(new Path2D([stage, ...covered].map(outlineOf).join('')), 'evenodd');
+    for (const canvas of area.querySelectorAll<HTMLCanvasElement>(MOVING_CANVAS)) {
+      const box = inFrame(canvas);
+      if (canvas.width > 0) ctx.drawImage(canvas, box.x, box.y, box.width, box.height);
+    }
     for (const arc of area.querySelectorAll<SVGCircleElement>(TIMER_ARCS))
       drawTimerArc(ctx, arc, inFrame(arc.ownerSVGElement!));
     for (const { markup, box } of sprites) {
@@ -86,7 +96,7 @@ export class FrameCapturer {
   }
 
   async #drawBackdrop(area: HTMLElement, scale: number): Promise<void> {
-    const markup = frameMarkup(area, { omitted: `${SPRITES}, ${TIMER_ARCS}` });
+    const markup = frameMarkup(area, { omitted: `${SPRITES}, ${TIMER_ARCS}, ${MOVING_CANVAS}` });
     if (markup === this.#backdropMarkup) return;
     const image = await this.#render(markup);
     const ctx = this.#backdrop;

@@ -70,7 +70,7 @@ const NOT_XML = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 
 /** Returns an element's markup, styled with `position` and without the descendants that match `omitted`. */
 export function markupOf(element: HTMLElement, position: Partial<CSSStyleDeclaration>, omitted?: string): string {
-  let copy = copyOf(element);
+  let copy = copyOf(element, omitted);
   if (omitted) for (const one of copy.querySelectorAll(omitted)) one.remove();
   Object.assign(copy.style, { position: 'fixed', margin: '0', ...position });
   // The ancestors have no boxes. They are there for selectors and inherited styles.
@@ -84,7 +84,7 @@ export function markupOf(element: HTMLElement, position: Partial<CSSStyleDeclara
 }
 
 /** Clones an element with what markup lacks: canvas pixels, form state, scroll positions and animations. */
-function copyOf(element: HTMLElement): HTMLElement {
+function copyOf(element: HTMLElement, omitted?: string): HTMLElement {
   const root = element.cloneNode(true) as HTMLElement;
   const copies = root.querySelectorAll<HTMLElement>('*');
   const originals = [...element.querySelectorAll('*')];
@@ -97,7 +97,7 @@ function copyOf(element: HTMLElement): HTMLElement {
     const copy = copies[index]!;
     if (original instanceof HTMLOptionElement) copy.toggleAttribute('selected', original.selected);
     else if (original instanceof HTMLInputElement) copy.toggleAttribute('checked', original.checked);
-    else if (original instanceof HTMLCanvasElement && original.width > 0) {
+    else if (original instanceof HTMLCanvasElement && original.width > 0 && !(omitted && original.matches(omitted))) {
       // An image runs no scripts, so a canvas is an ordinary box in it.
       copy.style.background = `url(${original.toDataURL()}) 0 0 / 100% 100%`;
     } else if (isScrolled(original))
