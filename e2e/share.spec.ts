@@ -104,6 +104,7 @@ test('a picture has its caption, no controls, and one layout in any window @long
   await expect.poll(() => buttonSizes(viewer)).toEqual(await buttonSizes(swarm.page));
   await expect(captionLead(viewer)).toBeVisible();
   await expect(viewer.locator('[data-fact]', { hasText: 'nginx:' })).toBeVisible();
+  await expect(viewer.locator('[data-clients] h2 .lucide')).toBeVisible();
   const controls = (page: Page): Locator =>
     page.locator('input, button[data-control]:not([data-fact])').filter({ visible: true });
   await expect(controls(swarm.page)).not.toHaveCount(0);

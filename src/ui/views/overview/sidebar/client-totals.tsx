@@ -15,7 +15,7 @@ export function TotalsButton({ hasIcon }: { hasIcon: boolean }): JSX.Element {
   const title = t`Clients: totals`;
   return (
     <Popover
-      data-fact
+      data-fact="with-icon"
       variant="quiet"
       size="small"
       icon={hasIcon ? Users : undefined}

@@ -4,10 +4,12 @@ import { markupOf, openRenderer, type Renderer } from './markup-image.ts';
 
 /**
  * CSS that hides controls but keeps their space, so that the layout is as on the page. The classes are those of
- * `Button`. A button with `data-fact` has a label that the image needs, and becomes plain text.
+ * `Button`. A button with `data-fact` has a label that the image needs, and becomes plain text. Its icon stays
+ * only with the value `with-icon`, because most icons say that something can be pressed.
  */
 const NO_CONTROLS = `
-  button:is(.inline-flex.rounded-control, [data-control]):not([data-fact]), [data-fact] > .lucide,
+  button:is(.inline-flex.rounded-control, [data-control]):not([data-fact]),
+  [data-fact]:not([data-fact="with-icon"]) > .lucide,
   input, label:has(input), #stage section:has(select), [data-caption] fieldset,
   [role="tablist"], [data-scroll-cue], [data-toolbar] { visibility: hidden }
   [data-fact] { border-color: transparent; background: none }`;
