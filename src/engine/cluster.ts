@@ -22,6 +22,7 @@ import type { NodeRejection } from '../protocol/reasons.ts';
 import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import type { RequestHistory } from '../protocol/request-history.ts';
 import type { RequestRef, TypedRequest } from '../protocol/request-story.ts';
+import type { SlotWatcher } from '../protocol/slot-course.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import type { RequestCount } from '../protocol/story.ts';
@@ -615,6 +616,11 @@ export class Cluster {
   /** Returns the decisions that have made the ids which these words abbreviate. */
   decisionsBehind(words: readonly string[]): Decisions {
     return decisionsBehind(this.state.kernel.seed, this.decisions(), words);
+  }
+
+  /** Tells `watcher` what becomes of each slot from now on. A copy has no watcher. */
+  watchSlots(watcher: SlotWatcher): void {
+    this.kernel.decisions.watcher = watcher;
   }
 
   /** Repeats the decisions of a saved run from now on; null ends that. */

@@ -59,7 +59,7 @@ export interface Lecture {
   /** The number of commands, clicks and faults. */
   actions: number;
   end: ClusterState;
-  /** The services whose tasks kept failing. Their state is a matter of the moment, and is not compared. */
+  /** The services whose tasks still keep failing at the end. Their state is a matter of the moment, and is not compared. */
   unsteady: readonly string[];
   /** As for a shared link. */
   contents?: readonly SharedItem[];
@@ -97,16 +97,29 @@ export interface ReplayedChapter {
   tried?: TriedGoals;
 }
 
-/** `chapter` is an index in the plan. A null state means that there is no such object. */
+/** A null state means that there is no such object. */
+export interface StateDifference {
+  is: 'state';
+  name: string;
+  inClass: string | null;
+  inReplay: string | null;
+}
+
+/** `chapter` is an index in the plan. */
 export type LectureDifference = { chapter: number } & (
   | { is: 'fails'; move: string; message: string }
-  | { is: 'state'; name: string; inClass: string | null; inReplay: string | null }
+  | StateDifference
 );
 
-export interface LectureReplay {
+/** How the lesson ends for a student who takes a long time before this chapter. */
+export type PauseDifference = { chapter: number } & StateDifference;
+
+export interface LectureReplay extends Pick<Lecture, 'unsteady'> {
   /** The whole run, as the part of a link that follows `#s=`. */
   link: string;
   chapters: readonly ReplayedChapter[];
   /** Null if it ends as the class did. */
   difference: LectureDifference | null;
+  /** Null if no pause changes the end, or it differs anyway. */
+  afterPause: PauseDifference | null;
 }

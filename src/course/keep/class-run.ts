@@ -1,6 +1,7 @@
 /** Plays the class's history again, and observes what each action has done, and how long that took. */
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { ClusterState } from '../../protocol/kept-lecture.ts';
+import type { Decisions } from '../../protocol/replay.ts';
 import { SECOND } from '../../sandbox/copy/trial.ts';
 import { positionOf, type SavedSession } from '../../sandbox/saved/saved-session.ts';
 import { Replayer } from '../../sandbox/simulation/recording.ts';
@@ -9,6 +10,7 @@ import { concernsStories, diagnose, noteEvents } from '../../sandbox/simulation/
 import { type Written, writeAction } from './action-move.ts';
 import { clusterStateOf } from './cluster-state.ts';
 import type { LectureAction } from './lecture-actions.ts';
+import { followSlots } from './slot-courses.ts';
 
 /** An action, and the time until the next one. */
 export interface Observed extends Written {
@@ -27,8 +29,9 @@ export interface Observed extends Written {
 
 export interface ClassRun {
   observed: Observed[];
-  /** The services whose tasks kept failing at some time. */
+  /** The services whose tasks still keep failing at the end. */
   unsteady: string[];
+  placement: Decisions[string];
 }
 
 /** The events that are worth waiting for. */
@@ -50,7 +53,7 @@ export async function observeClass(
 ): Promise<ClassRun> {
   const replayer = new Replayer(world, session.inputs);
   const observed: Observed[] = [];
-  const unsteady = new Set<string>();
+  const courses = followSlots(world);
   let isTelling = false;
 
   const observe = (): void => {
@@ -66,10 +69,9 @@ export async function observeClass(
     if (isTelling || changedAt < current.until + UNTOLD_TIME)
       current.activeUntil = Math.max(current.activeUntil, changedAt);
     if (!isTelling && !events.some((event) => concernsStories(event, false))) return;
-    const { story, findings } = diagnose(world, world.snapshot());
+    const { story } = diagnose(world, world.snapshot());
     isTelling = story !== null && story.phase.is !== 'recap';
     if (isTelling) current.activeUntil = world.now;
-    for (const { code, subject } of findings) if (code === 'crash-loop') unsteady.add(subject.name);
   };
   const playWhile = async (until: Micros, goesOn = (): boolean => true): Promise<void> => {
     while (world.now < until && goesOn()) {
@@ -100,5 +102,6 @@ export async function observeClass(
   const isActive = (): boolean => world.now < (observed.at(-1)?.activeUntil ?? 0) + QUIET_TIME;
   if (!world.snapshot().raftHold) await playWhile(session.at + AFTERMATH, isActive);
   close();
-  return { observed, unsteady: [...unsteady] };
+  const loops = diagnose(world, world.snapshot()).findings.filter(({ code }) => code === 'crash-loop');
+  return { observed, unsteady: loops.map(({ subject }) => subject.name), placement: courses() };
 }

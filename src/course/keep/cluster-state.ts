@@ -1,5 +1,5 @@
 /** Describes a cluster in the terms in which a replay must agree with the class. */
-import { type ClusterState, LEADER_STATE } from '../../protocol/kept-lecture.ts';
+import { type ClusterState, LEADER_STATE, type StateDifference } from '../../protocol/kept-lecture.ts';
 import { summarize } from '../../sandbox/saved/outcome.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { ownContainers } from '../goals/propose-goals.ts';
@@ -34,4 +34,8 @@ export function differingNames(one: ClusterState, other: ClusterState, unsteady:
   const isUnsteady = (name: string): boolean =>
     unsteady.some((service) => name === `service ${service}` || name.startsWith(`${service}.`));
   return Object.keys({ ...one, ...other }).filter((name) => one[name] !== other[name] && !isUnsteady(name));
+}
+
+export function stateDifference(name: string, inClass: ClusterState, inReplay: ClusterState): StateDifference {
+  return { is: 'state', name, inClass: inClass[name] ?? null, inReplay: inReplay[name] ?? null };
 }

@@ -17,9 +17,6 @@ import { observeClass } from './class-run.ts';
 import { clusterStateOf } from './cluster-state.ts';
 import { actionsIn } from './lecture-actions.ts';
 
-/** A slot with more tasks than this is in a crash loop. */
-const MAX_TASKS_OF_SLOT = 12;
-
 /**
  * The lesson gets its words from `masked`. `played` is the same history in the form that replays as the class saw it,
  * which may take its private values.
@@ -39,12 +36,13 @@ export async function readLecture(
   const actions = clients && !(isNamed && clients.order.visitors) ? all.slice(1) : all;
 
   const world = platform.createWorld({ ...played.start, earlier: played.earlier ?? [] });
-  const { observed, unsteady } = await observeClass(played, actions, world, yieldIfDue);
+  const { observed, unsteady, placement } = await observeClass(played, actions, world, yieldIfDue);
   const chapters = chaptersOf(observed, remarks);
   const decisions = decisionsOf(
     world,
     chapters.flatMap(({ moves }) => moves),
     observed.flatMap(({ events }) => events),
+    placement,
   );
   const opening = isNamed
     ? { start: start.name, decisions }
@@ -53,21 +51,22 @@ export async function readLecture(
   return { opening, chapters, actions: count, end: clusterStateOf(world), unsteady };
 }
 
-function decisionsOf(world: World, moves: readonly string[], events: readonly TraceEvent[]): Decisions {
-  const { [LEADER]: wins = {}, [PLACEMENT]: placement = {} } = world.decisions();
+function decisionsOf(
+  world: World,
+  moves: readonly string[],
+  events: readonly TraceEvent[],
+  placement: Decisions[string],
+): Decisions {
+  const { [LEADER]: wins = {} } = world.decisions();
   const elections = Object.entries(wins)
     .flatMap(([host, times]) => times.map((at) => ({ host, at: Number(at) })))
     .sort((a, b) => a.at - b.at);
-  // A global service's tasks have no slot, and no choice of host.
-  const slots = Object.entries(placement)
-    .filter(([task]) => !task.endsWith('.0'))
-    .map(([task, hosts]) => [task, hosts.slice(0, MAX_TASKS_OF_SLOT)]);
   // Three digits are more likely a port than the beginning of an id.
   const words = new Set(moves.flatMap((move) => move.match(/\b(?!\d{3}\b)[0-9a-z]{3,}\b/g) ?? []));
   return {
     ...world.decisionsBehind([...words]),
     [SUCCESSION]: { leaders: elections.map(({ host }) => host), ...downAtElections(events, elections) },
-    [PLACEMENT]: Object.fromEntries(slots),
+    [PLACEMENT]: placement,
   };
 }
 

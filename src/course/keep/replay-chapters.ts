@@ -22,8 +22,9 @@ import type { Move } from '../format/move.ts';
 import { StepPlayer } from '../playtest/step-player.ts';
 import { ImpossibleMove } from '../trials/move-player.ts';
 import { isMessage } from '../trials/trials.ts';
-import { clusterStateOf, differingNames } from './cluster-state.ts';
+import { clusterStateOf, differingNames, stateDifference } from './cluster-state.ts';
 import { tryGoals } from './try-goals.ts';
+import { changedByPause, firstPauseDifference } from './try-pauses.ts';
 import { writeBareLesson } from './write-lesson.ts';
 
 /** The interval at which a wait looks for the story's recap. */
@@ -51,16 +52,22 @@ export async function replayChapters(
     yieldIfDue,
   );
   const played: Played[] = [];
+  const paused: (StepPlayer | null)[] = [];
   for (const [index, chapter] of plan.chapters.entries()) {
+    paused.push(index > 0 ? await changedByPause(player) : null);
     const before = chapter.form === 'plain' ? null : player.fork();
     const result = await player.playChapter(buttonsOf(lesson.steps[index]!), chapter);
     if (before) result.tried = await tryGoals(before, world, chapter.moves, chapter.form === 'exercise');
     played.push(result);
   }
+  const difference = firstDifference(plan, played);
+  const ends = played.map(({ end }) => end);
   return {
     link: await encodeLink(saveSession(start, travel)),
     chapters: played.map(({ end: _end, failure: _failure, ...chapter }) => chapter),
-    difference: firstDifference(plan, played),
+    difference,
+    afterPause: difference ? null : await firstPauseDifference(paused, lesson.steps, ends, plan),
+    unsteady: plan.unsteady,
   };
 }
 
@@ -144,7 +151,7 @@ function firstDifference(plan: ReplayPlan, played: readonly Played[]): LectureDi
     const inClass = chapter === last ? plan.end : plan.chapters[chapter]!.end;
     if (failure) return { chapter, is: 'fails', ...failure };
     const name = inClass && lasting.find((one) => inClass[one] !== end[one]);
-    if (name) return { chapter, is: 'state', name, inClass: inClass[name] ?? null, inReplay: end[name] ?? null };
+    if (name) return { chapter, ...stateDifference(name, inClass, end) };
   }
   return null;
 }

@@ -12,8 +12,9 @@ export class StepPlayer<Simulation extends World = World> extends MovePlayer<Sim
   wasDone = false;
 
   /** Returns a player on a copy of the cluster as it is now. It watches no step yet. */
-  fork(): StepPlayer<Simulation> {
-    return new StepPlayer(copySandbox(this.sandbox, { keepsShells: true }) as Sandbox<Simulation>, this.yieldIfDue);
+  fork({ keepsDecisions = false } = {}): StepPlayer<Simulation> {
+    const copy = copySandbox(this.sandbox, { keepsShells: true, keepsDecisions });
+    return new StepPlayer(copy as Sandbox<Simulation>, this.yieldIfDue);
   }
 
   override watch(step: Step): StepState {

@@ -9,7 +9,8 @@
  *
  * A lesson that was kept from a lecture runs at the student's pace, so it names only the order of its leaders. The next
  * of them, the favourite, gets the shortest election timeout. The lesson also decides the two races around an election that
- * move tasks: which nodes a leader without a majority still marks Down, and which register first with the next.
+ * move tasks: which nodes a leader without a majority still marks Down, and which register first with the next. Its
+ * slots keep to the class's course however often their tasks fail (`protocol/slot-course.ts`).
  */
 
 import { cached } from '../../lib/cached.ts';
@@ -23,6 +24,15 @@ import {
   PLACEMENT,
   SUCCESSION,
 } from '../../protocol/replay.ts';
+import {
+  entryFor,
+  hostOf,
+  isRemovedNext,
+  REMOVED,
+  RESTARTED,
+  type SlotWatcher,
+  type TaskOrigin,
+} from '../../protocol/slot-course.ts';
 
 type Value = number | string;
 
@@ -43,6 +53,10 @@ export interface DecisionState {
   steering: Decisions | null;
   /** How many leaders of the succession have had their turn, and when the favourite's election timer runs out. */
   succession?: { past: number; dueAt?: Micros };
+  /** In a lesson, by slot: how far its course is ahead of its number of placements. */
+  leads?: Map<string, number>;
+  /** By id, the origins of the replacements that await a node. Only a lesson and a watcher need them. */
+  origins?: Map<string, TaskOrigin>;
 }
 
 export function initialDecisions(): DecisionState {
@@ -50,6 +64,7 @@ export function initialDecisions(): DecisionState {
 }
 
 export class DecisionLog {
+  watcher: SlotWatcher | null = null;
   private readonly state: DecisionState;
   /** The last result of `all`, which autosave asks for twice a second. */
   private grouped: Decisions | null = null;
@@ -80,6 +95,48 @@ export class DecisionLog {
     this.grouped = null;
     for (const key of [topic, `${topic}\n${subject}`]) counts.set(key, this.count(key) + 1);
     if (ID_TOPICS.includes(topic)) used.add(`${topic}\n${value}`);
+  }
+
+  noteReplacement(taskId: string, origin: TaskOrigin): void {
+    if (this.isLesson || this.watcher) (this.state.origins ??= new Map()).set(taskId, origin);
+  }
+
+  /** Returns the host of this task of the slot in the run being repeated. */
+  expectedHost(slot: string, taskId: string): Value | undefined {
+    if (!this.isLesson) return this.expected(PLACEMENT, slot);
+    const [course, next] = this.courseOf(slot);
+    return hostOf(course[entryFor(course, next, this.originOf(taskId))]);
+  }
+
+  notePlacement(slot: string, taskId: string, host: string): void {
+    const origin = this.originOf(taskId);
+    const taken = this.isLesson ? entryFor(...this.courseOf(slot), origin) : null;
+    this.note(PLACEMENT, slot, host);
+    this.state.origins?.delete(taskId);
+    if (taken !== null) (this.state.leads ??= new Map()).set(slot, taken + 1 - this.placementsOf(slot));
+    this.watcher?.(slot, origin === 'restart' ? RESTARTED + host : host);
+  }
+
+  /** Returns true if a lesson's class removed this slot next, by scaling down. */
+  expectsRemoval(slot: string): boolean {
+    return isRemovedNext(...this.courseOf(slot));
+  }
+
+  noteRemoval(slot: string): void {
+    this.watcher?.(slot, REMOVED);
+  }
+
+  private courseOf(slot: string): [course: readonly Value[], next: number] {
+    const { steering, leads } = this.state;
+    return [steering?.[PLACEMENT]?.[slot] ?? [], this.placementsOf(slot) + (leads?.get(slot) ?? 0)];
+  }
+
+  private placementsOf(slot: string): number {
+    return this.count(`${PLACEMENT}\n${slot}`);
+  }
+
+  private originOf(taskId: string): TaskOrigin {
+    return this.state.origins?.get(taskId) ?? 'new';
   }
 
   /**

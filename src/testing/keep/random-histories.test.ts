@@ -46,4 +46,7 @@ test.each(seeds)('seed %i', async (seed) => {
   expect(replay.difference, source).toBeNull();
   // An action that came in the middle of a story depends on its timing, which a student who pauses changes.
   expect(differingNames(lecture.end, await endAtStudentPace(lesson, 0.4), lecture.unsteady), source).toEqual([]);
+  // Keep must know of it if a slow student gets another end.
+  if (differingNames(lecture.end, await endAtStudentPace(lesson, 120), lecture.unsteady).length > 0)
+    expect(replay.afterPause, source).not.toBeNull();
 });

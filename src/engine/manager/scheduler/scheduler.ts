@@ -12,7 +12,6 @@
 import { cached } from '../../../lib/cached.ts';
 import type { EventPayloads, RankedNode } from '../../../protocol/event-payloads.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
-import { PLACEMENT } from '../../../protocol/replay.ts';
 import { MAX_FAILURES, TRACED_NODES, TRACED_REJECTIONS } from '../../../protocol/scheduler-limits.ts';
 import type { Setting } from '../../../protocol/settings.ts';
 import type { Wait } from '../../../protocol/wait.ts';
@@ -21,7 +20,7 @@ import { aboutTasks, decisionOnTasks } from '../../store/concerned.ts';
 import type { Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../store/store.ts';
-import { taskRefs } from '../orchestrator/task.ts';
+import { slotName, taskRefs } from '../orchestrator/task.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
 import { bestNode, buildTree, type DecisionTree, orderedNodes, spread } from './decision-tree.ts';
 import type { FilterName } from './filter.ts';
@@ -390,7 +389,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
   private repeatPlacements(transaction: Transaction, group: Group): void {
     const nodes = [...this.nodes.values()];
     for (const task of group.tasks.toReversed()) {
-      const host = this.context.decisions.expected(PLACEMENT, slotName(task));
+      const host = this.context.decisions.expectedHost(slotName(task), task.id);
       const info = host && nodes.find((one) => hostname(one) === host && group.pipeline.firstRejection(one) === null);
       if (!info && !nodes.some((one) => hostname(one) === host && this.waitsFor(one, task))) continue;
       group.tasks.splice(group.tasks.indexOf(task), 1);
@@ -490,7 +489,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     const { state, context } = this;
     const cause = state.unassigned.get(task.id) || state.retryCause || context.cause;
     state.unassigned.delete(task.id);
-    context.decisions.note(PLACEMENT, slotName(task), payload.node);
+    context.decisions.notePlacement(slotName(task), task.id, payload.node);
     this.assign(transaction, task, info, 'scheduler assigned task to node');
     context.begin('scheduler.decision', decisionRefs(task, info), payload, cause);
   }
@@ -586,8 +585,4 @@ function decisionRefs(task: Task, info: NodeInfo): ObjectRef[] {
 /** Failures are counted per service and spec version. The same key groups tasks. */
 function failureKey(task: Task): string {
   return `${task.serviceId}:${task.specVersion}`;
-}
-
-function slotName({ serviceAnnotations, slot }: Task): string {
-  return `${serviceAnnotations.name}.${slot}`;
 }

@@ -24,11 +24,21 @@ export function verdictOf(draft: Draft, replayed: Replayed | null, lesson: Lesso
     if (problem) return { is: 'broken', text: `${title}: ${problem}`, chapter: key };
   }
   if (lesson.steps.length === 0) return { is: 'broken', text: lesson.about };
-  const { difference } = replayed;
-  if (!difference) return { is: 'same', text: t`The replay ends as your class did.` };
+  const difference = replayed.difference ?? replayed.afterPause;
+  if (!difference) return { is: 'same', text: sameText(replayed) };
   const { title, key } = ticked[difference.chapter]!;
   const reason = differenceText(difference);
-  return { is: 'differs', text: t`The replay differs from “${title}” on. ${reason}`, chapter: key };
+  const text = replayed.difference
+    ? t`The replay differs from “${title}” on. ${reason}`
+    : t`The lesson ends differently if a student pauses before “${title}”. ${reason} Join this chapter to the one before it.`;
+  return { is: 'differs', text, chapter: key };
+}
+
+function sameText({ unsteady }: Replayed): string {
+  const services = unsteady.join(', ');
+  return services
+    ? t`The replay ends as your class did, apart from the tasks of ${services}, which keep failing.`
+    : t`The replay ends as your class did.`;
 }
 
 function problemOf({ form, asked, prediction }: DraftChapter, tried: TriedGoals | undefined): string | null {
