@@ -1,4 +1,4 @@
-/** Moves the keyboard focus to a neighbour when the focused control disappears, so that users keep their place. */
+/** Keeps a keyboard user's place when the focused control disappears: at its neighbour, or at its dialog's opener. */
 
 const FOCUSABLE = 'button, a[href], input, select, summary, [tabindex]';
 /** These never get the focus: a repeated key must not kill anything, and the terminal would trap the Tab key. */
@@ -17,17 +17,20 @@ interface DomPosition {
 export function keepFocus(): () => void {
   let focused: Element | null = null;
   let positions: DomPosition[] = [];
+  /** The control that had the focus last outside dialogs and menus. */
+  let pageControl: HTMLElement | null = null;
   // After a click, the space bar has to pause time and not press a button that the user never chose.
   let usesKeyboard = false;
   const observer = new MutationObserver(() => {
     if (focused?.isConnected !== false) return;
     observer.disconnect();
     const lastPositions = positions;
-    // A dialog or a menu that closes returns the focus itself, within a frame.
+    const opener = focused.closest('dialog')?.isConnected === false ? pageControl : null;
+    // A menu that closes returns the focus itself, within a frame.
     requestAnimationFrame(() =>
       setTimeout(() => {
         if (usesKeyboard && document.activeElement === document.body)
-          neighbourAt(lastPositions)?.focus({ preventScroll: true });
+          (opener && isSuitable(opener) ? opener : neighbourAt(lastPositions))?.focus({ preventScroll: true });
       }),
     );
   });
@@ -36,6 +39,7 @@ export function keepFocus(): () => void {
   const onFocus = ({ target }: Event): void => {
     observer.disconnect();
     focused = target instanceof Element ? target : null;
+    if (focused instanceof HTMLElement && !focused.closest('dialog, [data-overlay]')) pageControl = focused;
     positions = positionsOf(focused);
     for (const { parent } of positions) observer.observe(parent, { childList: true });
   };
@@ -51,6 +55,9 @@ export function keepFocus(): () => void {
   };
 }
 
+const isSuitable = (control: HTMLElement): boolean =>
+  !control.matches(UNSUITABLE) && control.checkVisibility({ visibilityProperty: true });
+
 function positionsOf(element: Element | null): DomPosition[] {
   const parent = element?.parentElement;
   return element && parent ? [{ parent, index: [...parent.children].indexOf(element) }, ...positionsOf(parent)] : [];
@@ -60,9 +67,7 @@ function positionsOf(element: Element | null): DomPosition[] {
 function neighbourAt(positions: readonly DomPosition[]): HTMLElement | undefined {
   for (const { parent, index } of positions) {
     if (!parent.isConnected) continue;
-    const controls = [...parent.querySelectorAll<HTMLElement>(FOCUSABLE)].filter(
-      (control) => !control.matches(UNSUITABLE) && control.checkVisibility({ visibilityProperty: true }),
-    );
+    const controls = [...parent.querySelectorAll<HTMLElement>(FOCUSABLE)].filter(isSuitable);
     const following = [...parent.children].slice(index);
     const neighbour = controls.find((control) => following.some((child) => child.contains(control))) ?? controls.at(-1);
     if (neighbour) return neighbour;

@@ -20,7 +20,7 @@ export function QrFigure({ address }: { address: string }): JSX.Element {
         alt={t`QR code of the link`}
         src={code}
         onPointerUp={() => document.fullscreenElement && void document.exitFullscreen()}
-        className="w-[min(100%,440px)] bg-[#fff]"
+        className="w-[min(100%,440px,58dvh)] bg-[#fff]"
       />
       {address.length > MAX_SCANNABLE_LENGTH && (
         <p className="text-small text-t2">{t`This code is dense, so scan it from close up.`}</p>

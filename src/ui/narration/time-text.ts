@@ -30,6 +30,10 @@ export function timeText(at: Micros, decimals = 2): string {
   return `${head}:${pad(seconds % 60)}${fraction}`;
 }
 
+/** Returns a number with exactly this many decimals, as the page's language writes it. */
+export const decimalText = (value: number, decimals: number): string =>
+  value.toLocaleString(i18n.locale, { minimumFractionDigits: decimals, maximumFractionDigits: decimals });
+
 /** Returns how many decimals of the clock are readable at this rate. */
 export function decimalsFor(rate: number): number {
   if (rate >= 100) return 0;

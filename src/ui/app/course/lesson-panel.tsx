@@ -41,7 +41,9 @@ export default function LessonPanel(): JSX.Element {
     <section aria-label={t`Lesson`} data-lesson={lesson.id} className="flex min-h-0 flex-1 flex-col">
       <header className="flex flex-none items-center gap-1 px-4 pt-1.5 narrow:px-3.5 phone:py-0 scrolling:py-0.5">
         <div className="min-w-0 flex-1 text-small font-semibold text-t3">
-          {homework && <p className="truncate font-normal">{homework.assignment.title}</p>}
+          {homework && homework.assignment.title !== lesson.title && (
+            <p className="truncate font-normal">{homework.assignment.title}</p>
+          )}
           <div className="flex whitespace-pre">
             <h2 title={chapter && `${chapter.title}: ${lesson.title}`} className="truncate">
               {lesson.title}

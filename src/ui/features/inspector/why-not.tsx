@@ -10,6 +10,7 @@ import { runEffect } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { well } from '../../components/surfaces.ts';
+import { decimalText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useHelpLimits } from '../../state/findings.ts';
 import { taskWithId } from '../../state/rows.ts';
@@ -75,7 +76,7 @@ function FitResult({ fit }: { fit: Fit }) {
 }
 
 function resultText({ result, machine: chosen, seconds, error }: TriedChange, { task, machine: node }: Fit): string {
-  const time = seconds.toFixed(1);
+  const time = decimalText(seconds, 1);
   if (error) return t`In a test, a command failed: ${error}`;
   if (!chosen) return t`In a test, ${task} was not rescheduled.`;
   if (result === 'here') return t`In a test, ${task} was assigned to ${node} after ${time} s.`;

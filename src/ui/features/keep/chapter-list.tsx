@@ -55,7 +55,7 @@ function Row({ chapter, isSelected }: { chapter: DraftChapter; isSelected: boole
         type="button"
         aria-current={isSelected}
         onClick={() => selectChapter(key)}
-        className="min-w-0 flex-1 rounded-control py-1.5 pr-2 text-left -outline-offset-2"
+        className="-ml-1.5 min-w-0 flex-1 rounded-control py-1.5 pr-2 pl-1.5 text-left -outline-offset-2"
       >
         <span className="flex items-center gap-2">
           <span className={`truncate text-prominent font-[650] ${isTicked ? '' : 'text-t2'}`}>{title}</span>

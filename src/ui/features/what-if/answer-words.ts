@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { type Difference, isTime, measuresOf, sampleOf } from '../../../diagnosis/what-if/differences.ts';
 import type { Answer, Measure, Run, Variant } from '../../../protocol/what-if.ts';
+import { decimalText } from '../../narration/time-text.ts';
 
 /** `figure` is `Infinity` for never. */
 export function figureText(measure: Measure, figure: number): string {
@@ -13,7 +14,7 @@ export function figureText(measure: Measure, figure: number): string {
 function secondsText(seconds: number, decimals: number): string {
   if (seconds > 0 && seconds < 1) return `${Math.round(seconds * 1000)} ms`;
   const digits = seconds === 0 || seconds >= 100 ? 0 : decimals;
-  return `${seconds.toLocaleString(i18n.locale, { minimumFractionDigits: digits, maximumFractionDigits: digits })} s`;
+  return `${decimalText(seconds, digits)} s`;
 }
 
 export const roughly = (seconds: number): string =>

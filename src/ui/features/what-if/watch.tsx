@@ -7,6 +7,7 @@ import { figureOf, isTime } from '../../../diagnosis/what-if/differences.ts';
 import type { Measure, Question, Run, RunRef, WatchedSpan } from '../../../protocol/what-if.ts';
 import { Button } from '../../components/button.tsx';
 import { TabList } from '../../components/tabs.tsx';
+import { decimalText } from '../../narration/time-text.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster, type ViewId } from '../../state/cluster-store.ts';
 import type { FrameControls } from '../../state/comparison.ts';
@@ -152,7 +153,7 @@ export function Watch({ title, question, dots, labels, measures, view, onBack }:
 }
 
 function Scrubber({ span, at, onSeek }: { span: WatchedSpan; at: number; onSeek(at: number): unknown }): JSX.Element {
-  const text = `${((at - span.actionAt) / 1e6).toFixed(1)} s`;
+  const text = `${decimalText((at - span.actionAt) / 1e6, 1)} s`;
   const steps = 200;
   const length = span.end - span.from;
   return (
@@ -185,7 +186,7 @@ function Figures(props: {
   return (
     <div aria-live="polite" className="flex flex-none gap-x-4 px-4 py-1 text-small text-t2 phone:gap-x-2 phone:px-2">
       <h3
-        className={`w-24 flex-none self-center text-large leading-tight font-bold wrap-anywhere phone:sr-only ${isChanged ? 'text-accent' : 'text-t1'}`}
+        className={`w-28 flex-none self-center text-large leading-tight font-bold wrap-anywhere phone:sr-only ${isChanged ? 'text-accent' : 'text-t1'}`}
       >
         {name}
       </h3>
