@@ -5,6 +5,7 @@ import { type Browser, expect } from '@playwright/test';
 import { dsvFormat } from 'd3-dsv';
 import { ClassResultsPage, dropPaths } from './support/class-results.ts';
 import { HomeworkPage } from './support/homework-page.ts';
+import { KeepPage } from './support/keep-page.ts';
 import { SwarmPage, test } from './support/swarm-page.ts';
 
 /** The example that authors are shown. */
@@ -91,4 +92,45 @@ test('a lesson is written, shared, solved in three ways and graded, and an edite
     ['Student 3', '0', '0', '0', '0', '0', 'The file claims 100\u00a0%.'],
     ['Zoë', '100', '3', '0', '1', '0', 'Replayed'],
   ]);
+});
+
+test('a lecture with a What if is kept, shared, solved and graded @medium', async ({ swarm, page }) => {
+  test.slow();
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await swarm.open();
+  await swarm.run('node1', 'docker service scale -d web=8');
+  await swarm.advance(10);
+  await swarm.run('node1', 'docker-machine kill node5');
+  await swarm.advance(30);
+  await button('What if…').press('Enter');
+  await expect(page.getByRole('dialog')).toContainText(/would be back about \d+ s sooner/, { timeout: 90_000 });
+  await page.keyboard.press('Escape');
+  await expect(button('What if…')).toBeFocused();
+
+  const keep = new KeepPage(swarm);
+  await keep.open();
+  await expect(keep.chapters).toHaveText([/web scales to 8/, /node5 loses power/, /What if the heartbeat period/]);
+  await keep.screen.getByLabel('Lesson title').fill('Week 7');
+  await keep.button('Make it an exercise').click();
+  await expect(keep.chapter).toContainText('Your solution meets the goals.', { timeout: 90_000 });
+  await keep.expectSameEnd();
+  await keep.button('Close').click();
+  for (const name of ['Teach', 'Share as an assignment', 'Try as a student']) await button(name).click();
+
+  const homework = new HomeworkPage(swarm);
+  await homework.enterName('Student 1');
+  await homework.take('Week 7');
+  await homework.solve('node1', 'docker service update -d --replicas 8 web');
+  await homework.show();
+  const file = test.info().outputPath('result.json');
+  writeFileSync(file, (await homework.handIn()).text);
+  await homework.button('Close').click();
+
+  for (const name of ['Teach', 'Grade Week 7']) await button(name).click();
+  const results = new ClassResultsPage(page);
+  await expect(results.dialog).toBeVisible();
+  await dropPaths(page, file);
+  await expect(results.status).toContainText('1 result');
+  const [row] = dsvFormat(',').parse((await results.downloadCsv()).slice(1));
+  expect(row).toMatchObject({ Name: 'Student 1', 'Passed challenges': '1', Check: 'Replayed' });
 });

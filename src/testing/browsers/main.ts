@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { preview } from 'vite';
 import { freePort } from './browser.ts';
+import { checkClassPath } from './class-path.ts';
 import { startFirefox } from './firefox.ts';
 import { checkLeftPage } from './left-page.ts';
 import { checkMainJob } from './main-job.ts';
@@ -11,18 +12,23 @@ import { checkTranslatedPage } from './translated-page.ts';
 import { startWebKit } from './webkit.ts';
 
 const BROWSERS = [
-  { name: 'firefox', start: startFirefox, checks: [checkMainJob, checkTranslatedPage], packages: 'firefox-esr' },
+  {
+    name: 'firefox',
+    start: startFirefox,
+    checks: [checkMainJob, checkTranslatedPage, checkClassPath],
+    packages: 'firefox-esr',
+  },
   {
     name: 'webkit',
     start: startWebKit,
-    checks: [checkMainJob, checkLeftPage],
+    checks: [checkMainJob, checkLeftPage, checkClassPath],
     packages: 'webkit2gtk-driver xvfb xauth',
   },
 ];
 const PICTURES = join('test-results', 'browsers');
 /** The build must work below a path that it does not know. */
 const FOLDER = '/course/swarm/';
-const LIMIT_MS = 480_000;
+const LIMIT_MS = 720_000;
 
 const cleanUps: (() => unknown)[] = [];
 const defer = (step: () => unknown): void => void cleanUps.push(step);
