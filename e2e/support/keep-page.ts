@@ -3,14 +3,18 @@ import { expect, type Locator } from '@playwright/test';
 import type { Snapshot } from '../../src/protocol/snapshot.ts';
 import type { SwarmPage } from './swarm-page.ts';
 
-/** The leader, and where each task runs. */
-export const endOf = ({ quorum, tasks }: Snapshot): unknown => ({
-  leader: quorum?.leader,
-  tasks: tasks
+/** The leader, and where each task runs. Without a manager, only the hosts' containers show that. */
+export function endOf({ quorum, tasks, machines }: Snapshot): unknown {
+  const listed = tasks
     .filter(({ state, desiredState }) => state === 'running' && desiredState === 'running')
-    .map(({ serviceName, slot, machine }) => `${serviceName}.${slot} ${machine}`)
-    .sort(),
-});
+    .map(({ serviceName, slot, machine }) => `${serviceName}.${slot} ${machine}`);
+  const unlisted = machines.flatMap(({ name: host, containers }) =>
+    containers
+      .filter(({ taskId, state }) => taskId !== null && state === 'running')
+      .map(({ name, taskId }) => `${name.replace(`.${taskId}`, '')} ${host}`),
+  );
+  return { leader: quorum?.leader, tasks: (tasks.length > 0 ? listed : unlisted).sort() };
+}
 
 export class KeepPage {
   readonly screen: Locator;

@@ -1,5 +1,6 @@
 /** Describes a cluster in the terms in which a replay must agree with the class. */
 import { type ClusterState, LEADER_STATE, type StateDifference } from '../../protocol/kept-lecture.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
 import { summarize } from '../../sandbox/saved/outcome.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { ownContainers } from '../goals/propose-goals.ts';
@@ -17,6 +18,11 @@ export function clusterStateOf(world: World, { placement = true } = {}): Cluster
   const containers = snapshot.machines.flatMap((machine) =>
     machine.power ? [[`${machine.name} containers`, `${ownContainers(machine).length} running`]] : [],
   );
+  // When a task that has ended is removed is a matter of timing.
+  const running =
+    snapshot.tasks.length > 0
+      ? Object.entries(tasks).filter(([, state]) => state.startsWith('running'))
+      : taskContainersOf(snapshot);
   return Object.fromEntries([
     ...Object.entries(nodes),
     ...Object.entries(services).map(([name, state]) => [`service ${name}`, state]),
@@ -24,9 +30,21 @@ export function clusterStateOf(world: World, { placement = true } = {}): Cluster
     ...labels,
     ...containers,
     ...(placement && leader ? [[LEADER_STATE, leader]] : []),
-    // When a task that has ended is removed is a matter of timing.
-    ...(placement ? Object.entries(tasks).filter(([, state]) => state.startsWith('running')) : []),
+    ...(placement ? running : []),
   ]);
+}
+
+/** Without a manager nothing lists the tasks, but their containers run on. Those are named `service.slot.task`. */
+function taskContainersOf({ machines }: Snapshot): [slot: string, state: string][] {
+  return machines.flatMap(({ name: host, containers }) =>
+    containers
+      .filter(({ taskId, state }) => taskId !== null && state === 'running')
+      .map(({ name }): [string, string] => {
+        const [service, slot = ''] = name.split('.');
+        // A global service's container has its node's id in place of a slot.
+        return [`${service}.${/^\d+$/.test(slot) ? slot : host}`, `running ${host}`];
+      }),
+  );
 }
 
 /** Returns the names whose state differs, except those of the `unsteady` services and their tasks. */

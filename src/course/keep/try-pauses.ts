@@ -15,8 +15,11 @@ export async function changedByPause(player: StepPlayer): Promise<StepPlayer | n
   if (before.raftHold) return null;
   const copy = player.fork({ keepsDecisions: true });
   await copy.pass(PAUSE_SECONDS);
-  const [then, now] = [summarize(before), summarize(copy.world.snapshot())];
-  return then.digest === now.digest && then.leader === now.leader ? null : copy;
+  // The digest also shows a task that was replaced on its own host.
+  const isSame =
+    summarize(before).digest === summarize(copy.world.snapshot()).digest &&
+    differingNames(clusterStateOf(player.world), clusterStateOf(copy.world)).length === 0;
+  return isSame ? null : copy;
 }
 
 /**

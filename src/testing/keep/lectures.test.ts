@@ -37,6 +37,8 @@ function verdictOn({ draft, replay, lesson }: Kept): string {
 test.each(Object.entries(LECTURES))('the lecture %s', async (_name, lecture) => {
   const { draft, replay, source, lecture: kept } = await (await give(lecture)).keep();
   expect(replay).toMatchObject({ difference: null, afterPause: null, unsteady: [] });
+  // This also holds for a lecture that ends without a manager.
+  expect(Object.values(kept.end).filter((state) => state.startsWith('running ')).length).toBeGreaterThan(3);
   const unticked = draft.chapters.filter(({ isTicked }) => !isTicked);
   expect(unticked.filter(({ topic }) => topic === 'undone')).toHaveLength(1);
   expect(unticked.filter(({ moves }) => moves[0]!.includes('docker x')).length).toBeGreaterThan(0);
