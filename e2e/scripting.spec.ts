@@ -149,7 +149,7 @@ test('invalid calls are refused with a message, and the simulation continues @lo
   expect(refusals).toEqual([
     'no host is named "node9"',
     'no host is named "node9"',
-    'there is no fault named "melt"',
+    expect.stringMatching(/^there is no fault named "melt"; the faults are power-off, /),
     'link-cut: the other host is missing; it must be a host name',
     'There is no start named "nowhere".',
     'A simulated cluster can have 1 to 1,000 nodes.',

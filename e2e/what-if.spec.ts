@@ -101,6 +101,33 @@ test('typed commands show Docker’s error, or no clear difference, and can be c
   await expect(answerOf(page)).toContainText('No clear difference.', ANSWER);
 });
 
+test('four measures fit a small window, and a removed service cannot be made the change @long', async ({
+  swarm,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await swarm.open();
+  for (const node of ['node1', 'node2'])
+    await page.evaluate((name) => window.swarmscope.fault('power-off', name), node);
+  await swarm.advance(30);
+  await page.getByRole('button', { name: 'What if…' }).click();
+  const screen = screenOf(page);
+  await choose(page, /managers/, /these commands/);
+  const field = screen.getByRole('textbox', { name: 'Commands' });
+  await field.fill('docker service rm web');
+  await field.press('Enter');
+  await expect(screen.getByRole('button', { name: 'Watch side by side' })).toBeVisible(ANSWER);
+  await expect(answerOf(page)).toContainText('The change would shut down web.');
+  await expect(screen.getByRole('button', { name: 'Make this change' })).toBeHidden();
+
+  await choose(page, 'before', 'instead of');
+  await field.fill('!partition node1 node2');
+  await field.press('Enter');
+  await expect(answerOf(page)).toContainText('The swarm would keep its leader.', ANSWER);
+  await expect(screen.getByRole('region')).toHaveCount(4);
+  for (const measure of await screen.getByRole('region').all()) await expect(measure).toBeInViewport({ ratio: 1 });
+});
+
 test('the table of managers is run, and a cell can be watched @long', async ({ page }) => {
   await page.goto('./?what-if=quorum&paused');
   await expect(answerOf(page)).toContainText('An even number of managers survives no more', ANSWER);

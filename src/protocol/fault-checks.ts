@@ -14,10 +14,13 @@ export function quoted(value: unknown): string {
   return (typeof value === 'string' || typeof value === 'object' ? JSON.stringify(value) : String(value)).slice(0, 80);
 }
 
+export const unknownFault = (name: unknown): string =>
+  `there is no fault named ${quoted(name)}; the faults are ${Object.keys(FAULTS).join(', ')}`;
+
 /** Returns why the value is not a fault, or null. Ranges and unknown fields are not checked. */
 export function malformedFault(fault: unknown): string | null {
   const values: Values = Object(fault);
-  if (!isFaultKind(values.kind)) return `there is no fault named ${quoted(values.kind)}`;
+  if (!isFaultKind(values.kind)) return unknownFault(values.kind);
   for (const { name, label = name, use, expected, hasType } of fieldsOfKind(values.kind)) {
     const value = values[name];
     if (value !== undefined && !hasType(value)) return `${label} must be ${expected}, not ${quoted(value)}`;

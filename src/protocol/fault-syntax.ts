@@ -2,7 +2,7 @@
  * The two ways to write a fault: a script's `fault('port-close', 'node2', 4789, 'udp')`, and a lesson's `port-close node2
  * 4789/udp` or `link-quality node1 node2 delayMs=200 loss=0.1`. The readers throw a `TypeError` that says what is wrong.
  */
-import { fieldsOfKind, isFaultKind, malformedFault, quoted } from './fault-checks.ts';
+import { fieldsOfKind, isFaultKind, malformedFault, quoted, unknownFault } from './fault-checks.ts';
 import type { Field } from './fault-fields.ts';
 import type { Fault, FaultKind } from './faults.ts';
 
@@ -17,7 +17,7 @@ const converted = ({ fromText }: Field, given: unknown): unknown =>
 
 function kindNamed(name: unknown): FaultKind {
   const kind = typeof name === 'string' ? name.toLowerCase() : name;
-  if (!isFaultKind(kind)) throw new TypeError(`there is no fault named ${quoted(name)}`);
+  if (!isFaultKind(kind)) throw new TypeError(unknownFault(name));
   return kind;
 }
 

@@ -87,6 +87,8 @@ export interface Run {
   hitsLeader: boolean;
   /** The nodes whose failure the managers had to notice. */
   failedNodes: readonly string[];
+  /** Those of them that were marked Down. */
+  markedDown: readonly string[];
   /** The hosts at which the clients' requests were lost. An empty name stands for any other failure. */
   requestsLostAt: readonly string[];
   /** The services that lacked tasks, or were updated, at some time. */
@@ -99,9 +101,16 @@ export interface Run {
   short?: { service: string; running: number; desired: number };
   /** The state in which an update that the action began has ended. */
   update?: string;
+  /** The services that the change has removed or left with no desired task. Such a run never recovers. */
+  shutDown?: readonly string[];
+  /** The services that the change has left without a published port. The clients no longer call them. */
+  unpublished?: readonly string[];
   /** Docker's or the simulator's error, if the repeated action failed. */
   error?: string;
 }
+
+/** A paused update or rollback waits for the user. It has not ended. */
+export const isPaused = (state: string | undefined): boolean => state === 'paused' || state === 'rollback_paused';
 
 export interface Variant {
   name: string;

@@ -2,6 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { median } from '../../lib/statistics.ts';
 import type { Answer, Variant } from '../../protocol/what-if.ts';
+import { withdrawnIn } from './differences.ts';
 
 /** Leaves out what the answer's headline has already said about the services in `told`. */
 export function caveatsOf(
@@ -12,6 +13,7 @@ export function caveatsOf(
   const services = ignored.join(', ');
   const ofVariant = (variant: Variant): string[] => {
     const own = [
+      ...withdrawals(variant, told),
       ...(variant === unchanged || variant.timing !== 'before' ? [] : sideEffects(unchanged, variant, told)),
       ...refusal(variant, variant !== unchanged),
     ];
@@ -25,19 +27,29 @@ export function caveatsOf(
   ];
 }
 
+function withdrawals(variant: Variant, told: readonly string[]): string[] {
+  const isNews = (service: string): boolean => !told.includes(service);
+  const [shutDown, unpublished] = [withdrawnIn(variant, 'shutDown'), withdrawnIn(variant, 'unpublished')];
+  return [
+    ...shutDown.filter(isNews).map((service) => t`The change shuts down ${service}.`),
+    ...unpublished.filter(isNews).map((service) => t`The change leaves ${service} without a published port.`),
+  ];
+}
+
 /** A change can look good only because it has moved the tasks, or the leader, out of the fault's way. */
 function sideEffects(unchanged: Variant, { runs, broken }: Variant, told: readonly string[]): string[] {
   const [usual] = unchanged.runs;
   const total = runs.length;
   if (!usual || total === 0) return [];
   const notes = broken.map((service) => t`With the change, ${service} lacks tasks even before the action.`);
-  for (const service of new Set(usual.hit)) {
+  const shutDown = withdrawnIn({ runs }, 'shutDown');
+  for (const service of new Set(usual.hit.filter((name) => !shutDown.includes(name)))) {
     const missed = runs.filter(({ hit }) => !hit.includes(service)).length;
     if (missed > 0 && !(missed === total && told.includes(service)))
       notes.push(t`The change moved ${service} away from the fault in ${missed} of ${total} runs.`);
   }
   const [before, after] = [usual.hit.length, median(runs.map(({ hit }) => hit.length))];
-  if (notes.length + told.length === 0 && before !== after)
+  if (notes.length + told.length + shutDown.length === 0 && before !== after)
     notes.push(
       plural(after, {
         one: `With the change, the fault hits # task instead of ${before}.`,

@@ -23,10 +23,10 @@ export const isTime = (measure: Measure): boolean => ['noticed', 'leaderless', '
 export const measuresOf = (variants: readonly Pick<Variant, 'runs'>[]): Measure[] =>
   MEASURES.filter((measure) => variants.some(({ runs }) => runs.some(({ figures }) => measure in figures)));
 
-/** A run without a measure has lost nothing. One that had no failure to notice has no figure for that. */
+/** A run without a measure has lost nothing. One with no failure to notice, or no clients, has no figure for that. */
 export function figureOf({ figures }: Pick<Run, 'figures'>, measure: Measure): number | null | undefined {
   const figure = figures[measure];
-  return figure === undefined && measure !== 'noticed' ? 0 : figure;
+  return figure === undefined && measure !== 'noticed' && measure !== 'failedRequests' ? 0 : figure;
 }
 
 /** The indexes of the runs that have a figure, in the order of `sampleOf`. */
@@ -41,6 +41,11 @@ export const figuresOf = (run: Run, measures: readonly Measure[]): Figures =>
 /** Never is later than any time, so such runs keep their weight in a median or a rank. */
 export const sampleOf = (runs: readonly Pick<Run, 'figures'>[], measure: Measure): number[] =>
   sampledRuns(runs, measure).map((index) => figureOf(runs[index]!, measure) ?? Number.POSITIVE_INFINITY);
+
+/** The services that the change has taken away in any run, in the given way. */
+export const withdrawnIn = ({ runs }: Pick<Variant, 'runs'>, way: 'shutDown' | 'unpublished'): string[] => [
+  ...new Set(runs.flatMap((run) => run[way] ?? [])),
+];
 
 /** True if the change makes this happen in more runs than luck explains. */
 export function isMoreFrequent(unchanged: Variant, changed: Variant, happens: (run: Run) => boolean): boolean {

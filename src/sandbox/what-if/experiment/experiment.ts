@@ -27,6 +27,7 @@ import { circumstancesOf, heartbeatOf } from './circumstances.ts';
 import { conditionOf } from './condition.ts';
 import { runLines, type Shells } from './lines.ts';
 import { LONGEST_RUN, Observer } from './observer.ts';
+import { isEmpty, type Offering, offeringOf, without, withWithdrawals } from './withdrawals.ts';
 
 export interface Setting {
   /** A copy of the cluster just before the action. */
@@ -60,6 +61,12 @@ interface Changed {
   movesTasks: boolean;
 }
 
+/** A run, and what the cluster offered before it and no longer does. */
+interface Outcome {
+  run: Run;
+  gone: Offering;
+}
+
 interface PreparedVariant {
   name: string;
   timing: Timing;
@@ -75,6 +82,8 @@ const COST_OF_SIZE = 30;
 /** The cost of one variant by default, which is a few seconds, and at most. */
 const USUAL_COST = 500_000;
 const MAX_COST = 2_500_000;
+/** Runs are left out only if all of them would cost more than this many times the limit. */
+const COST_TOLERANCE = 1.5;
 /** With fewer, even two samples that do not overlap are within the noise. */
 const FEWEST_RUNS = 8;
 /**
@@ -96,12 +105,15 @@ export class Experiment {
   readonly #rested: Rested;
   readonly #action: Action;
   readonly #wasBusy: boolean;
+  readonly #offering: Offering;
+  #usual: Outcome | undefined;
 
   private constructor(setting: Setting, rested: Rested, action: Action, wasBusy: boolean) {
     this.#setting = setting;
     this.#rested = rested;
     this.#action = action;
     this.#wasBusy = wasBusy;
+    this.#offering = offeringOf(setting.trial.world.snapshot());
   }
 
   /** Throws `CallError` if a line of the action fails. */
@@ -119,7 +131,7 @@ export class Experiment {
   }
 
   async circumstances(): Promise<Circumstances> {
-    const run = await this.#repeat(await leadIn(this.#rested, { variant: 0, run: 0 }), this.#action);
+    const { run } = await this.#usualOutcome();
     return { ...circumstancesOf(this.#rested.copy()), targets: this.#action.hosts, fault: this.#action.fault, run };
   }
 
@@ -140,11 +152,12 @@ export class Experiment {
         const trial = await leadIn(await restedFor(run), { variant, run });
         const { world } = trial;
         const { executed } = world;
-        answer.variants[variant]!.runs.push(await this.#repeat(trial, action));
+        answer.variants[variant]!.runs.push(await this.#run(trial, action, variant));
         if (run === 0) cost += (world.executed - executed + COST_OF_SIZE * world.size) / variants.length;
       }
       const affordable = Math.floor((runs === undefined ? USUAL_COST : MAX_COST) / cost);
-      answer.runs = Math.min(wanted, Math.max(FEWEST_RUNS, affordable));
+      answer.runs =
+        affordable * COST_TOLERANCE >= wanted ? wanted : Math.min(wanted, Math.max(FEWEST_RUNS, affordable));
       onRuns(answer);
     }
     return answer;
@@ -159,7 +172,7 @@ export class Experiment {
       const trial = await leadIn(await variant.restedFor(dot.run), dot);
       const { world } = trial.freeze()();
       const earlier = trial.inputs.length;
-      const run = await this.#repeat(trial, variant.action);
+      const run = await this.#run(trial, variant.action, dot.variant);
       const span = { from: world.now, actionAt: world.now + LEAD_IN, end: trial.world.now };
       recorded.push({ ...span, world, inputs: trial.inputs.slice(earlier), run });
     }
@@ -266,7 +279,18 @@ export class Experiment {
     };
   }
 
-  async #repeat(trial: Trial, action: Action): Promise<Run> {
+  async #usualOutcome(): Promise<Outcome> {
+    return (this.#usual ??= await this.#repeat(await leadIn(this.#rested, { variant: 0, run: 0 }), this.#action));
+  }
+
+  /** What the action takes away by itself is not held against a change. */
+  async #run(trial: Trial, action: Action, variant: number): Promise<Run> {
+    const { run, gone } = await this.#repeat(trial, action);
+    if (variant === 0 || isEmpty(gone)) return run;
+    return withWithdrawals(run, without(gone, (await this.#usualOutcome()).gone));
+  }
+
+  async #repeat(trial: Trial, action: Action): Promise<Outcome> {
     await trial.advance(LEAD_IN);
     const hit = this.#hitIn(trial, action);
     const observer = new Observer(trial, {
@@ -283,10 +307,8 @@ export class Experiment {
     });
     const { error } = repetition;
     return {
-      ...observer.result,
-      hit,
-      hitsLeader,
-      ...(error && { error }),
+      run: { ...observer.result, hit, hitsLeader, ...(error && { error }) },
+      gone: without(this.#offering, observer.offering ?? this.#offering),
     };
   }
 }

@@ -5,9 +5,10 @@
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { Setting } from '../../../protocol/settings.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import type { Figures, Run } from '../../../protocol/what-if.ts';
+import { type Figures, isPaused, type Run } from '../../../protocol/what-if.ts';
 import { SECOND, type Trial } from '../../copy/trial.ts';
 import { type Condition, conditionOf } from './condition.ts';
+import { type Offering, offeringOf } from './withdrawals.ts';
 
 export interface ObserverOptions {
   /** The copy is followed for at least this long. */
@@ -39,6 +40,8 @@ export const LONGEST_RUN: Micros = 900 * SECOND;
 
 export class Observer {
   condition: Condition;
+  /** As of the latest time with a leader, without which the services are not known. */
+  offering: Offering | null = null;
   readonly #trial: Trial;
   readonly #options: ObserverOptions;
   readonly #began: Micros;
@@ -138,6 +141,7 @@ export class Observer {
     for (const name of updating) this.#updated.add(name);
     if (leader === null) this.#leaderlessSince ??= leaderAt;
     else {
+      this.offering = offeringOf(this.#snapshot);
       this.#leaderless += leaderAt - (this.#leaderlessSince ?? leaderAt);
       this.#leaderlessSince = null;
     }
@@ -181,19 +185,28 @@ export class Observer {
   /** The result so far. */
   get result(): Omit<Run, 'hit' | 'hitsLeader' | 'error'> {
     const [short] = this.condition.short;
-    const update = this.#snapshot.services.find(({ name }) => this.#updated.has(name))?.updateStatus?.state;
-    const failures = loadsOf(this.#snapshot).flatMap((load) => load.failures);
+    const update = this.#update;
+    // A request can time out after the latest assessment.
+    const failures = loadsOf(this.#trial.world.snapshot()).flatMap((load) => load.failures);
     return {
       figures: this.#figures,
       seconds: this.#secondsTo(this.#trial.world.now),
       settings: [...this.#settings.values()],
       failedNodes: [...this.#failedNodes],
+      markedDown: [...this.#failedNodes].filter((node) => this.#markedDown.has(node)),
       requestsLostAt: [...new Set(failures.filter(({ lastAt }) => lastAt > this.#began).map(({ machine }) => machine))],
       disturbed: [...this.disturbedAt.keys()],
       wasShort: this.#wasShort,
       ...(short && { short }),
       ...(update && { update }),
     };
+  }
+
+  /** The state of the updates that have run. One that is paused speaks for all. */
+  get #update(): string | undefined {
+    const updated = this.#snapshot.services.filter(({ name }) => this.#updated.has(name));
+    const states = updated.map(({ updateStatus }) => updateStatus?.state);
+    return states.find(isPaused) ?? states[0];
   }
 
   get #figures(): Figures {
@@ -209,7 +222,7 @@ export class Observer {
     else if (this.#leaderless > 0) figures.leaderless = inSeconds(this.#leaderless);
     if (this.#options.isElection)
       return { leaderless: figures.leaderless === null ? null : inSeconds(this.#leaderless) };
-    figures.recovered = this.#wholeSince === null ? null : this.#secondsTo(this.#wholeSince);
+    figures.recovered = this.#wholeSince === null || isPaused(this.#update) ? null : this.#secondsTo(this.#wholeSince);
     if (loadsOf(this.#snapshot).length > 0)
       figures.failedRequests = this.#areRequestsFailing ? null : this.#failed - this.#failedBefore;
     if (this.#lost.size > 0 || holdsData(this.#first))

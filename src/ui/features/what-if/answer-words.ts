@@ -1,8 +1,9 @@
 /** Words the answer to a question, and the names and figures of its measures. */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { type Difference, isTime, measuresOf, sampleOf } from '../../../diagnosis/what-if/differences.ts';
-import type { Answer, Measure, Run, Variant } from '../../../protocol/what-if.ts';
+import { shortList } from '../../../diagnosis/words/wording.ts';
+import { type Answer, isPaused, type Measure, type Run, type Variant } from '../../../protocol/what-if.ts';
 import { decimalText } from '../../narration/time-text.ts';
 
 /** `figure` is `Infinity` for never. */
@@ -22,14 +23,29 @@ export const roughly = (seconds: number): string =>
 
 const allRuns = (variants: readonly Pick<Variant, 'runs'>[]): Run[] => variants.flatMap(({ runs }) => runs);
 
+/** The nodes that any of the runs picks, in the order of their names. */
+export const nodesIn = (runs: readonly Run[], pick: (run: Run) => readonly string[]): string[] =>
+  [...new Set(runs.flatMap(pick))].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+
+/** Leaves out a node that was back before it was marked Down. */
+const awaitedNodes = ({ figures, failedNodes, markedDown }: Run): readonly string[] =>
+  figures.noticed === null ? failedNodes : markedDown;
+
+/** The update is paused, and nothing else is wrong. */
+export const isOnlyPaused = ({ update, short, shutDown, figures }: Run): boolean =>
+  isPaused(update) && !short && !shutDown && figures.leaderless !== null;
+
 export function measureTitle(measure: Measure, variants: readonly Pick<Variant, 'runs'>[]): string {
   const runs = allRuns(variants);
   switch (measure) {
     case 'noticed': {
-      const [node, other] = new Set(runs.flatMap(({ failedNodes }) => failedNodes));
-      if (!node || runs.some(({ figures, failedNodes }) => 'noticed' in figures && failedNodes.length === 0))
+      const [first, second] = variants.map((one) => nodesIn(one.runs, awaitedNodes)).filter(({ length }) => length > 0);
+      if (!first || runs.some(({ figures, failedNodes }) => 'noticed' in figures && failedNodes.length === 0))
         return t`Until the managers notice a failure`;
-      return other ? t`Until the nodes are marked Down` : t`Until ${node} is marked Down`;
+      const [nodes, others] = [shortList(first), shortList(second ?? first)];
+      if (nodes !== others) return t`Until marked Down: ${nodes}, or with the change ${others}`;
+      const count = first.length;
+      return plural(count, { one: `Until ${nodes} is marked Down`, other: `Until ${nodes} are marked Down` });
     }
     case 'leaderless':
       return t`Time without a leader`;
@@ -76,6 +92,7 @@ export function luckText(answer: Answer): string {
   const sample = sampleOf(runs, measure);
   const ended = sample.filter(Number.isFinite);
   const [count, total] = [ended.length, sample.length];
+  if (runs.every(isOnlyPaused)) return t`It was no bad luck: the update fails in all ${total} runs.`;
   if (count === 0) return t`It was no bad luck: the swarm recovers in none of ${total} runs.`;
   if (count < total) return t`Luck decides: the swarm recovers in ${count} of ${total} runs.`;
   const [least, most] = [secondsText(Math.min(...ended), 1), secondsText(Math.max(...ended), 1)];
@@ -97,6 +114,10 @@ export function differenceText(difference: Difference, unchanged: Variant, chang
   if (endedBefore === 0 && ended === total) {
     if (measure === 'noticed') return t`The failure would be noticed, after about ${time}.`;
     if (measure === 'leaderless' && after === 0) return t`The swarm would keep its leader.`;
+    if (measure === 'recovered' && unchanged.runs.every(isOnlyPaused))
+      return changed.runs.every(({ update }) => update)
+        ? t`The update would end, after about ${time}.`
+        : t`No update would be left paused.`;
     if (measure === 'recovered' && !changed.runs.some(({ wasShort }) => wasShort)) return t`No task would be missing.`;
     return measure === 'leaderless'
       ? t`The swarm would have a leader again, after about ${time}.`
@@ -133,7 +154,7 @@ export function differenceText(difference: Difference, unchanged: Variant, chang
 export function neverText(measure: Measure): string {
   if (measure === 'noticed') return t`The failure would not be noticed.`;
   if (measure === 'leaderless') return t`The swarm would be left without a leader.`;
-  return measure === 'recovered' ? t`The swarm would not recover.` : t`Requests would keep failing.`;
+  return measure === 'recovered' ? t`The swarm would not recover.` : t`Requests would fail without end.`;
 }
 
 function countText({ measure, isLess, before: was, after: is }: Difference): string {
@@ -157,14 +178,15 @@ function countText({ measure, isLess, before: was, after: is }: Difference): str
 export function endingText({ runs }: Variant, isChanged: boolean): string[] {
   const endless = runs.filter(({ figures }) => figures.recovered === null || figures.leaderless === null);
   const [stuck] = endless;
-  const endsAs = (state: string): boolean => runs.every(({ update }) => update === state);
-  const paused = endsAs('paused') ? [t`The update is paused.`] : [];
-  if (!stuck) return isChanged && endsAs('rollback_completed') ? [t`The update is rolled back.`] : paused;
+  const isRolledBack = runs.every(({ update }) => update === 'rollback_completed');
+  const paused = runs.every(({ update }) => isPaused(update)) ? [t`The update is paused.`] : [];
+  if (!stuck) return isChanged && isRolledBack ? [t`The update is rolled back.`] : [];
   const [count, total] = [runs.length - endless.length, runs.length];
   if (count > 0) return [t`Luck decides: the swarm recovers in ${count} of ${total} runs.`];
   if (stuck.figures.leaderless === null) return [t`No leader is elected, so no task is replaced.`];
   const time = roughly(stuck.seconds);
-  if (!stuck.short) return [t`The update is still under way after ${time}.`];
+  if (!stuck.short)
+    return [isPaused(stuck.update) ? t`The update is paused.` : t`The update is still under way after ${time}.`];
   const { service, running, desired } = stuck.short;
   return [...paused, t`After ${time}, ${service} still has ${running} of ${desired} tasks.`];
 }

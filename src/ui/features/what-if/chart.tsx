@@ -23,8 +23,11 @@ interface Props {
 
 /** The height of a measure's title and axis. */
 const FRAME = 44;
+const TITLE = 22;
 const MAX_SQUEEZE = 2;
 const ROW = { least: 22, most: 64 };
+/** From this width, measures that do not fit below each other stand in pairs. */
+const PAIR_WIDTH = 1100;
 const COLUMNS =
   'grid grid-cols-[minmax(0,11rem)_minmax(0,1fr)_6.5rem] items-end gap-x-5 phone:grid-cols-[minmax(0,1fr)_auto] phone:gap-x-2';
 
@@ -32,13 +35,19 @@ export function Chart(props: Props): JSX.Element {
   const { answer } = props;
   const [area, { width, height }] = useElementSize<HTMLDivElement>();
   const { charted, zero } = chartedMeasures(answer);
-  const room = (height - (zero.length > 0 ? 24 : 0)) / Math.max(1, charted.length) - FRAME;
+  const free = height - (zero.length > 0 ? 24 : 0);
+  const least = FRAME + answer.variants.length * (ROW.least + 4);
+  const isPaired = width >= PAIR_WIDTH && charted.length > 1 && charted.length * least > free;
+  // In pairs, a title may take two lines.
+  const room = isPaired
+    ? free / Math.ceil(charted.length / 2) - FRAME - TITLE
+    : free / Math.max(1, charted.length) - FRAME;
   const rowHeight = Math.max(ROW.least, Math.min(ROW.most, Math.floor(room / answer.variants.length) - 4));
   return (
     <div
       ref={area}
       data-chart
-      className="flex min-h-0 flex-1 flex-col overflow-x-hidden overflow-y-auto px-6 py-2 [justify-content:safe_space-evenly] phone:flex-none phone:gap-3 phone:px-3"
+      className={`min-h-0 flex-1 overflow-x-hidden overflow-y-auto px-6 py-2 phone:flex-none phone:gap-3 phone:px-3 ${isPaired ? 'grid grid-cols-2 items-end gap-x-10 [align-content:safe_space-evenly]' : 'flex flex-col [justify-content:safe_space-evenly]'}`}
     >
       {charted.map((measure, index) => (
         <MeasureChart
@@ -49,7 +58,7 @@ export function Chart(props: Props): JSX.Element {
           isFirst={index === 0}
         />
       ))}
-      {zero.length > 0 && <p className="text-prominent text-t2">{zero.map(zeroText).join(' ')}</p>}
+      {zero.length > 0 && <p className="col-span-full text-prominent text-t2">{zero.map(zeroText).join(' ')}</p>}
     </div>
   );
 }

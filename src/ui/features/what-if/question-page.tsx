@@ -177,7 +177,7 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
           }
         />
       )}
-      {answer && verdict && <Caveats notes={caveatsOf(answer, verdict.missed)} />}
+      {answer && verdict && <Caveats notes={caveatsOf(answer, [...verdict.missed, ...verdict.withdrawn])} />}
       <div className={SHEET}>
         {answer && (
           <Chart
@@ -227,7 +227,7 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
                 onChoose={(target) => revise({ target })}
               />
             )}
-            {subject.is === 'history' && lines.length > 0 && timing === 'before' && (
+            {subject.is === 'history' && lines.length > 0 && timing === 'before' && verdict.withdrawn.length === 0 && (
               <Button data-not-pictured size="large" onClick={() => makeChange(lines)}>{t`Make this change`}</Button>
             )}
             {watch && (

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { caveatsOf } from '../../../diagnosis/what-if/caveats.ts';
 import { figuresOf, sampledRuns, sampleOf } from '../../../diagnosis/what-if/differences.ts';
 import type { Answer, Run, Variant } from '../../../protocol/what-if.ts';
+import { measureTitle } from './answer-words.ts';
 import { verdictOf } from './verdict.ts';
 
 const RUNS = 50;
@@ -11,6 +12,7 @@ const HEALTHY: Run = {
   hit: [],
   hitsLeader: false,
   failedNodes: [],
+  markedDown: [],
   requestsLostAt: [],
   disturbed: ['web'],
   settings: [],
@@ -21,6 +23,7 @@ const KILL = {
   figures: { noticed: 12, recovered: 18, failedRequests: 5 },
   hit: ['web'],
   failedNodes: ['node4'],
+  markedDown: ['node4'],
   requestsLostAt: ['node4'],
   wasShort: true,
 };
@@ -46,13 +49,14 @@ function answerOf(usual: Partial<Run>, changed: (index: number) => Partial<Run>,
 test('a fault that misses the tasks is the headline, and the failed requests are explained', () => {
   const answer = answerOf(KILL, () => MISS);
   const { headline, rest, isSideEffect, missed } = verdictOf(answer);
-  expect(headline).toBe('The fault would miss web: the change leaves no task in its way.');
-  expect(rest.at(-1)).toBe('Requests still fail, because the clients call node4 directly until it is marked Down.');
+  expect(headline).toBe('The fault would miss web, but requests would fail all the same.');
+  expect(rest.at(-1)).toBe('The clients keep calling node4 until it is marked Down, and those requests fail.');
   expect([isSideEffect, caveatsOf(answer, missed)]).toEqual([true, []]);
 });
 
 test('requests that are lost elsewhere are not blamed on the failed node', () => {
   expect(verdictOf(answerOf(KILL, () => ({ ...MISS, requestsLostAt: ['node2'] }))).rest).toEqual([
+    'The change leaves no task in its way.',
     'No task would be missing.',
   ]);
 });
@@ -69,12 +73,50 @@ test.each<[string, Partial<Run>, Partial<Variant>?]>([
   ['The update would fail and be rolled back.', { update: 'rollback_completed' }],
   ['The action would fail.', { error: 'no such service' }],
   ['More data would be lost.', { figures: { recovered: 23, lostData: 3 } }],
-  ['Requests would keep failing.', { figures: { recovered: 23, failedRequests: null } }],
+  ['Requests would fail without end.', { figures: { recovered: 23, failedRequests: null } }],
   ['Tasks would be missing for a while.', { wasShort: true }],
 ])('a quicker update leads with: %s', (headline, run, more = {}) => {
   expect(verdictOf(answerOf(UPDATE, () => ({ ...UPDATE, figures: { recovered: 23 }, ...run }), more)).headline).toBe(
     headline,
   );
+});
+
+test('a fault that costs no request has simply missed', () => {
+  const answer = answerOf(KILL, () => ({ ...MISS, figures: { ...MISS.figures, failedRequests: 0 } }));
+  expect(verdictOf(answer).headline).toBe('The fault would miss web: the change leaves no task in its way.');
+});
+
+test('a difference in time does not hide one in failed requests, and each side names its nodes', () => {
+  const nodes = ['node5', 'node4'];
+  const figures = { noticed: 13, recovered: 20, failedRequests: 10 };
+  const answer = answerOf(KILL, () => ({ ...KILL, figures, failedNodes: nodes, markedDown: nodes }));
+  expect(verdictOf(answer)).toMatchObject({
+    headline: 'The tasks would be back about 2.0 s later.',
+    rest: ['Failed requests would go from 5 to 10.', 'node4 and node5 would be marked Down.'],
+  });
+  expect(measureTitle('noticed', answer.variants)).toBe('Until marked Down: node4, or with the change node4 and node5');
+});
+
+const PAUSED = { update: 'paused', figures: { recovered: null } };
+const STRANDED = { ...PAUSED, wasShort: true, short: { service: 'web', running: 5, desired: 6 } };
+
+test.each<[string, Partial<Run>, Partial<Run>]>([
+  ['Tasks would stay missing.', PAUSED, STRANDED],
+  ['No task would be missing.', STRANDED, PAUSED],
+  ['All tasks would run again.', STRANDED, { ...PAUSED, wasShort: true }],
+  ['The update would end, after about 27 s.', PAUSED, { update: 'rollback_completed' }],
+  ['The update would fail and be paused.', UPDATE, { ...PAUSED, update: 'rollback_paused' }],
+  ['No clear difference.', PAUSED, PAUSED],
+])('a paused update is told apart from missing tasks: %s', (headline, usual, changed) => {
+  expect(verdictOf(answerOf(usual, () => changed)).headline).toBe(headline);
+});
+
+test('a paused update alone is no swarm that fails to recover', () => {
+  const answer = answerOf(PAUSED, () => PAUSED);
+  expect(verdictOf({ ...answer, variants: answer.variants.slice(0, 1) })).toMatchObject({
+    headline: 'It was no bad luck: the update fails in all 50 runs.',
+    rest: ['The update is paused.'],
+  });
 });
 
 test('quick runs do not hide those that never recover', () => {

@@ -195,9 +195,11 @@ function Figures(props: {
         const figure = own ?? Number.POSITIVE_INFINITY;
         const text = own === undefined ? t`does not apply` : figureText(measure, figure);
         const isKnown = elapsed >= (isTime(measure) ? figure : Number.POSITIVE_INFINITY);
+        // Each side may wait for other nodes.
+        const runs = measure === 'noticed' && own !== undefined ? [run] : shown;
         return (
           <p key={measure} className="flex min-w-0 flex-col justify-between">
-            <span className="leading-tight">{measureTitle(measure, [{ runs: shown }])}</span>{' '}
+            <span className="leading-tight">{measureTitle(measure, [{ runs }])}</span>{' '}
             <b className="text-large text-t1">{isKnown ? text : '…'}</b>
           </p>
         );
