@@ -41,8 +41,9 @@ export function waitClaims({ subject, figures }: FindingOf<WaitCode>, { truth, f
   }
   return {
     'it has begun and is not over': since <= truth.now && (until === null || until >= truth.now),
+    // At the deadline itself the timer may have run, while the event that it causes is still to come.
     'a timer is set for its deadline':
-      !timer || !isSteady || pendingTimers(truth, timer).some(({ at }) => at === until),
+      !timer || !isSteady || until === truth.now || pendingTimers(truth, timer).some(({ at }) => at === until),
     'the setting has that value': !setting || hasValue(setting, subject.id, truth),
     'what it explains is listed': figures.explains.every((id) => findings.some((one) => one.id === id)),
     ...claimsOfReason(figures.wait, truth),
