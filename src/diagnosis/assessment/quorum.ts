@@ -21,7 +21,7 @@ export interface Quorum {
   leader: string | null;
   /** The winner of the newest election, until it has started its control loops and is the `leader`. */
   elected: string | null;
-  /** A manager that believes it leads, but can commit nothing. It may be frozen. */
+  /** A manager that believes it leads, but can commit nothing. It may be frozen. Of several, it is the newest. */
   staleLeader: string | null;
   term: Known<number>;
   /** Since when no member acts as leader. Null while one does, and where that is unknown. */
@@ -39,7 +39,7 @@ export function assessQuorum(snapshot: Snapshot, before: Quorum | undefined): Qu
   // A leader's control loops stop a moment after it has stepped down.
   const leader = voters
     .filter(({ isLeader, raft }) => isLeader && (raft?.role ?? 'leader') === 'leader')
-    .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0))
+    .sort(newestTermFirst)
     .find((manager) => groupOf(manager).length >= needed);
   const groups = (leader ? [leader] : bestFirst(voters, snapshot)).map(groupOf);
   const group = groups.sort((a, b) => b.length - a.length)[0] ?? [];
@@ -57,12 +57,15 @@ export function assessQuorum(snapshot: Snapshot, before: Quorum | undefined): Qu
     hasQuorum,
     leader: leader?.name ?? null,
     elected: hasQuorum && !leader ? winnerIn(group) : null,
-    staleLeader: machines.find((one) => isStaleLeader(one, leader, hasQuorum, members))?.name ?? null,
+    staleLeader:
+      machines.filter((one) => isStaleLeader(one, leader, hasQuorum, members)).sort(newestTermFirst)[0]?.name ?? null,
     term: hidesHosts(snapshot) ? 'unknown' : (quorum?.term ?? 0),
     leaderlessSince: quorum?.leaderlessSince ?? null,
   };
   return before?.group === fresh.group ? keep(before, fresh) : fresh;
 }
+
+const newestTermFirst = (a: MachineView, b: MachineView): number => (b.raft?.term ?? 0) - (a.raft?.term ?? 0);
 
 /** Returns true if a swarm exists but no manager runs, so that no node, service or task is listed. */
 export const hasNoRunningManager = ({ quorum, machines }: Pick<Snapshot, 'quorum' | 'machines'>): boolean =>

@@ -718,7 +718,7 @@ export function jobClaims(
   const open = truth.tasksOf(job).filter((task) => isWanted(task) && task.status.state !== TaskState.complete);
   return {
     'that many tasks have completed': figures.completed === completed.length,
-    'that many run': figures.running === undefined || truth.isRunningCount(job, figures.running),
+    'that many run': figures.running === undefined || (job !== undefined && truth.isRunningCount(job, figures.running)),
     'the job has that many':
       job !== undefined &&
       figures.total ===
