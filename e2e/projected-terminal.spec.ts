@@ -98,3 +98,25 @@ test('Present plays a kept lecture, with one press for each chapter @long', asyn
   await button('Present').click();
   await presenter.expectAt(1);
 });
+
+test('the columns of a table are aligned with reduced motion too @long', async ({ swarm, page }) => {
+  await page.setViewportSize({ width: 1400, height: 850 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await swarm.openRunning('./?scene=scale-up');
+  const presenter = new PresenterBar(page);
+  await presenter.expectAt(1);
+  await page.keyboard.type('docker service ls\n');
+  await presenter.expectOutput(/ replicated /);
+  const leftOf = (word: string): Promise<number> =>
+    presenter.terminalRows
+      .filter({ hasText: word })
+      .last()
+      .evaluate((row, text) => {
+        const node = [...row.children].find((span) => span.textContent.includes(text))!.firstChild!;
+        const range = new Range();
+        range.selectNodeContents(node);
+        range.setStart(node, node.textContent!.indexOf(text));
+        return range.getBoundingClientRect().left;
+      }, word);
+  expect(Math.abs((await leftOf('MODE')) - (await leftOf('replicated')))).toBeLessThan(2);
+});
