@@ -33,6 +33,8 @@ const ENDED_IN = {
   lenientPrograms: 15,
   /** A container's client took the scheme for the host, if a URL had no host or a port that was no number. */
   lenientUrls: 15,
+  /** An exec started in a working directory that did not exist. */
+  lenientDirectories: 15,
   /** If the background clients gave up after 1 s, a step counted a failure when it happened, and awaited no request. */
   countsOnFailure: 15,
 } as const;

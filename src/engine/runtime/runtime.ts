@@ -51,7 +51,7 @@ import { initialRegistry } from './registry.ts';
 import { done, failed, type RuntimeHost, type RuntimeResult } from './runtime-host.ts';
 import { fatalSignalNumber, signalName } from './signals.ts';
 import { validateUser } from './users.ts';
-import { validateCreate, validateStart } from './validate-config.ts';
+import { validateCreate, validateExecFolder, validateStart } from './validate-config.ts';
 import { volumeKind } from './volume-options.ts';
 import { ANONYMOUS_VOLUME, VolumeStore } from './volumes.ts';
 import { wrongPlatform } from './wrong-platform.ts';
@@ -562,11 +562,18 @@ export class Runtime {
     if (container?.state !== 'running' || container.run !== starting.run)
       return this.host.operationDone(token, failed('conflict', `container ${starting.container} is not running`));
     const image = this.images.ofContainer(container);
-    const problem = image && validateUser(this.library, image, starting.options.user ?? '');
-    if (problem) {
+    const refuse = (problem: string, status: number): void => {
       this.host.output(token, 'stdout', `${problem}\r\n`);
-      return this.host.operationDone(token, { ok: true, value: 126 });
-    }
+      this.host.operationDone(token, { ok: true, value: status });
+    };
+    const { user = '', workingDir } = starting.options;
+    const userProblem = image && validateUser(this.library, image, user);
+    if (userProblem) return refuse(userProblem, 126);
+    // Docker has created the container's own working directory.
+    const isChecked =
+      workingDir !== '' && workingDir !== container.config.workingDir && !this.earlier.includes('lenientDirectories');
+    const folderProblem = isChecked && validateExecFolder(this.filesOf(container), workingDir);
+    if (folderProblem) return refuse(folderProblem.text, folderProblem.status);
     this.watchData(container);
     const options = { ...starting.options, isExec: true } as const;
     const process = this.processes.start(container, this.library.commandProgram, starting.argv, token, options);

@@ -7,6 +7,7 @@
 import { validateBehaviourLabels } from '../../docker/behaviour/labels.ts';
 import type { Provisions } from '../../protocol/start.ts';
 import { type ContainerConfig, carriedList, type Image } from './container.ts';
+import type { ContainerFiles } from './container-files.ts';
 import type { ImageLibrary } from './image-library.ts';
 import { volumeDrivers } from './outside-storage.ts';
 import { validateStopSignal } from './signals.ts';
@@ -92,4 +93,14 @@ function validateHostname({ hostname }: ContainerConfig): string | null {
 /** Wraps a runc error in the daemon's message. */
 export function runcFailed(why: string): string {
   return `failed to create task for container: failed to create shim task: OCI runtime create failed: runc create failed: ${why}`;
+}
+
+/** Returns runc's refusal of an exec's working directory, or null. */
+export function validateExecFolder(files: ContainerFiles, folder: string): { text: string; status: number } | null {
+  const failure = 'OCI runtime exec failed: exec failed:';
+  if (!folder.startsWith('/')) return { text: `${failure} Cwd must be an absolute path`, status: 128 };
+  if (files.isFolder(folder)) return null;
+  const reason = files.stat(folder) ? 'not a directory' : 'no such file or directory';
+  const step = `chdir to cwd (${JSON.stringify(folder)}) set in config.json`;
+  return { text: `${failure} unable to start container process: ${step} failed: ${reason}`, status: 127 };
 }

@@ -62,6 +62,24 @@ test('malformed URLs fail as they did in earlier work, and as in curl once it is
   expect((await run(statuses)).trim()).toBe('3 1');
 });
 
+test('an exec in a missing directory ran in earlier work, and fails once it is continued', async () => {
+  const call = connect();
+  expect(await call({ call: 'open', moment: { file: sample('saved-v2/missing-directory.json') } })).toMatchObject(
+    EXACT,
+  );
+  const run = async (command: string) => (await call({ call: 'run', host: 'node1', command })).result;
+  expect(await run('docker exec -w /tmp web ls /tmp/ran')).toMatchObject({ exit: 0 });
+  const failure = (folder: string, why: string): string =>
+    `OCI runtime exec failed: exec failed: unable to start container process: chdir to cwd ("${folder}") set in config.json failed: ${why}`;
+  const outcome = async (folder: string) => {
+    const { exit, stdout } = await run(`docker exec -w ${folder} web ls`);
+    return [exit, stdout.trim()];
+  };
+  expect(await outcome('/nope')).toEqual([127, failure('/nope', 'no such file or directory')]);
+  expect(await outcome('/tmp/ran')).toEqual([127, failure('/tmp/ran', 'not a directory')]);
+  expect(await outcome('tmp')).toEqual([128, 'OCI runtime exec failed: exec failed: Cwd must be an absolute path']);
+});
+
 test.each<[string, (call: Call) => Promise<unknown>]>([
   ['at its end', async () => {}],
   ['on a branch from its past', (call) => call({ call: 'look', target: { at: 10e6 } })],
