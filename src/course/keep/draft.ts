@@ -73,7 +73,8 @@ function predictionFor(chapter: LectureChapter): Prediction {
   const { asked, topic, title, failing } = chapter;
   if (asked)
     return {
-      question: asked.title,
+      // The chapter's title has the question itself.
+      question: t`What would have happened?`,
       wrong: [t`Docker would refuse the change.`, t`Every run would take exactly the same time.`],
     };
   const refusal =

@@ -114,6 +114,7 @@ test('clicks, the Browser, a followed request, the view and a What if', async ()
   expect([request!.follow, buttonsOf(request!)[0]]).toEqual([true, { kind: 'request', host: 'node4', port: 80 }]);
   expect(failure).toMatchObject({ view: 'raft', layers: { gossip: 'on', volumes: 'off' } });
   expect(whatIf!.predict).toMatchObject({ because: 'By far.', experiment: { setting: 'heartbeat', value: '1' } });
+  expect(kept.source.match(/What if\?/g)).toHaveLength(1);
   // The ten minutes of talking are left out.
   expect(kept.replay.chapters.at(-1)!.ended.at).toBeLessThan(180e6);
 });
