@@ -122,13 +122,17 @@ export const CALLS = {
     ),
     continues: v.optional(flag),
   }).answers<{ result: ButtonResult; eventCount: number }>(),
-  /** `timeout` is in virtual seconds. With `carriesOver`, the host's terminal gets the shell's directory and variables. */
+  /**
+   * `timeout` is in virtual seconds. With `carriesOver`, the host's terminal gets the shell's directory and variables.
+   * With `isTyped`, the command's input is a terminal.
+   */
   run: call({
     host: text,
     command: text,
     columns: v.optional(terminalSize),
     timeout: v.optional(nonNegative),
     carriesOver: v.optional(flag),
+    isTyped: v.optional(flag),
   }).answers<{ result: RunResult }>(),
   request: call({
     host: text,

@@ -9,8 +9,8 @@ import type { UserAction } from './undo.ts';
 export type LectureNote =
   /** A command line begins. `line` pairs it with its end. `command` is empty if the line's words are kept out. */
   | { is: 'typed'; line: number; host: string; command: string }
-  /** `stdin` is what the command has read from the keyboard. */
-  | { is: 'ended'; line: number; exit: number; stdin?: string }
+  /** `stdin` is what the command has read from the keyboard. Its `silentLines`, counted from 0, were not echoed. */
+  | { is: 'ended'; line: number; exit: number; stdin?: string; silentLines?: readonly number[] }
   /** An editor has saved the file, or it was dropped on a terminal. Masking removes a `file` that may not leave. */
   | { is: 'saved'; host: string; file?: { path: string; text: string } }
   /** The next input comes from a click or a script, although a command is running. */

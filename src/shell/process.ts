@@ -38,6 +38,8 @@ export interface InputStream {
    * program exits.
    */
   setRaw?(isRaw: boolean): void;
+  /** Terminals only. While it is silent, keys are not echoed, and what is read counts as private. */
+  setSilent?(isSilent: boolean): void;
   /**
    * Terminals in a page only. Opens a text in the page's editor, and resolves to the editor's exit status when it
    * closes.

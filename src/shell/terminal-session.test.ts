@@ -52,6 +52,17 @@ class Typist {
   }
 }
 
+test('`read -s` shows no keys, and the next reader does again', async () => {
+  const person = new Typist();
+  const ends: unknown[] = [];
+  person.session.onEnd = (...end) => ends.push(end);
+  await person.type('read -sp "Word: " a; read b; echo ${#a}\r', 'x', ctrl('u'), 'otterr\x7f', '\r', 'shown\r');
+  expect(person.lines.slice(1, 3)).toEqual(['Word: shown', '5']);
+  expect(ends).toEqual([[0, 'otter\nshown\n', [0]]]);
+  await person.type('read -s a\r', 'ot', ctrl('c'), 'read b\r', 'again\r');
+  expect(person.lines).toContain('again');
+});
+
 describe('lines that were run elsewhere', () => {
   test('become the newest history entries without disturbing the current line', async () => {
     const person = new Typist();

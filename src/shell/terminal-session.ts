@@ -59,8 +59,8 @@ export class TerminalSession {
   readonly shell: Shell;
   /** Called with each command line before it runs. */
   onCommand: (source: string) => void = () => {};
-  /** Called when it has ended, with what it has read from the keyboard. */
-  onEnd: (status: number, stdin: string) => void = () => {};
+  /** Called when it has ended, with what it has read from the keyboard, and which lines of that were not echoed. */
+  onEnd: (status: number, stdin: string, silentLines: readonly number[]) => void = () => {};
   /** Called with the current line whenever it is drawn, and with null while a command runs. */
   onLine: (line: string | null) => void = () => {};
   /** Called with the commands given to `type` that Ctrl-C or Ctrl-Z has discarded before their turn. */
@@ -332,7 +332,7 @@ export class TerminalSession {
     this.#input.open(running.signal);
     const io = { stdin: this.#input, stdout: output, stderr: output, signal: running.signal };
     const status = await this.shell.execute(source, io);
-    this.onEnd(status, this.#input.consumed);
+    this.onEnd(status, this.#input.consumed, this.#input.silentLines);
     const hint = status === 0 || status === INTERRUPTED ? null : pasteHint(source);
     if (hint) this.#notes.push(noteLine(hint));
     this.#input.close();
@@ -472,11 +472,16 @@ class TerminalInput implements ShellInput {
   #wake: (() => void) | null = null;
   /** What the running command has read. */
   consumed = '';
+  /** The indices of its lines that were read silently. */
+  silentLines: number[] = [];
+  #isSilent = false;
   /** Keys go to the program as they are. */
   isRaw = false;
 
   constructor(print: (text: string) => void, onWanted: () => void, editor: () => InputStream['edit']) {
-    this.#print = print;
+    this.#print = (text) => {
+      if (!this.#isSilent) print(text);
+    };
     this.#onWanted = onWanted;
     this.#editor = editor;
   }
@@ -496,6 +501,8 @@ class TerminalInput implements ShellInput {
     this.#line = [];
     this.#ready = '';
     this.consumed = '';
+    this.silentLines = [];
+    this.#isSilent = false;
     this.#ended = false;
   }
 
@@ -507,6 +514,10 @@ class TerminalInput implements ShellInput {
 
   setRaw(isRaw: boolean): void {
     this.isRaw = isRaw;
+  }
+
+  setSilent(isSilent: boolean): void {
+    this.#isSilent = isSilent;
   }
 
   raw(data: string): void {
@@ -546,6 +557,7 @@ class TerminalInput implements ShellInput {
     while (this.#ready === '' && !isOver()) await this.#wait(signal);
     const text = this.#ready;
     this.#ready = '';
+    if (this.#isSilent && text !== '') this.silentLines.push(this.consumed.split('\n').length - 1);
     this.consumed += text;
     if (text === '') this.#ended = false;
     return text === '' ? null : text;

@@ -16,6 +16,7 @@ import { requestCommand } from '../../stacks/recreate/request-command.ts';
 import { toLessonFault } from '../format/fault-text.ts';
 import { isMove, MAX_CLIENT_RATE } from '../format/move.ts';
 import type { LectureAction, TypedLine } from './lecture-actions.ts';
+import { withKeys } from './typed-keys.ts';
 
 export interface Written {
   /** Null if there is nothing to do, or no lesson can do it. */
@@ -57,7 +58,8 @@ function writeLine(line: TypedLine & { at: Micros }, world: World, nextAt: Micro
   const isLastWord = line.inputs.some(
     (one) => one.kind === 'fault' && one.fault.kind === 'power-off' && one.fault.machine === host,
   );
-  const isCut = !end || (end.exit === INTERRUPTED && !isLastWord);
+  // In a container's terminal, Ctrl-C is a key, and the program chooses its own status.
+  const isCut = !end || (end.exit === INTERRUPTED && !isLastWord) || end.stdin.endsWith('\x03');
   if ((isCut || end.at > nextAt + SECOND) && CONVERGING.test(command) && !IS_COMPOUND.test(command))
     return { move: `${host}: ${command.replace(CONVERGING, '$& -d')}`, until: at };
   if (!isCut) return { move: `${host}: ${command}`, until: end.at };
@@ -71,21 +73,6 @@ function withTokenPlaceholders(command: string, host: string, world: World): str
   if (!command.includes('SWMTKN-')) return command;
   const tokens = world.directory(host).filter(({ kind }) => kind === 'token');
   return tokens.reduce((text, { id, name }) => text.replaceAll(id, `{{${name.toLowerCase()}-token}}`), command);
-}
-
-/** Pipes in what was typed at a prompt of the command, such as the lines of a shell in a container. */
-function withKeys(command: string, keys: string): string {
-  let text = keys.replace(/\r\n?/g, '\n').replace(/\x1b\[[\d;]*[A-Za-z~]|[^\n]*\x03|\x04/g, '');
-  for (let longer = ''; longer !== text;) [longer, text] = [text, text.replace(/[^\n\x7f]\x7f/, '')];
-  if (text === '') return command;
-  const lines = text.replaceAll('\x7f', '').replace(/\n$/, '').split('\n').map(quoteForTrace);
-  const withoutTerminal = command.replace(/ -(it|ti)(?= )/, ' -i').replace(/ (-i -t|-t -i)(?= )/, ' -i');
-  // Without a terminal, `docker login` reads a password only if it is told to.
-  if (/^docker login\b/.test(command)) {
-    const [password, user] = lines.toReversed();
-    return `echo ${password} | ${command}${user ? ` -u ${user}` : ''} --password-stdin`;
-  }
-  return `printf '%s\\n' ${lines.join(' ')} | ${withoutTerminal}`;
 }
 
 function saveCommand(path: string, text: string): string {

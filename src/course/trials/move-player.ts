@@ -128,7 +128,7 @@ export class MovePlayer<Simulation extends World = World> {
     const { runner, platform } = this.sandbox;
     this.stepWatch?.noteCommand(host, command);
     let isOver = false;
-    const running = runner.run(host, command, COLUMNS, COMMAND_SECONDS).finally(() => {
+    const running = runner.run(host, command, COLUMNS, COMMAND_SECONDS, { isTyped: true }).finally(() => {
       isOver = true;
     });
     const watching = async (): Promise<void> => {

@@ -19,7 +19,7 @@ import { CancelSource } from '../../shell/os/cancel.ts';
 import { INTERRUPTED } from '../../shell/os/exit-status.ts';
 import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../../shell/os/memory-files.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
-import { TextInput } from '../../shell/os/streams.ts';
+import { TextInput, UnattendedTerminal } from '../../shell/os/streams.ts';
 import type { Completer, HostContext, Machine, MachineNetwork, MachineRequest, Program } from '../../shell/process.ts';
 import { HOME, Shell } from '../../shell/shell.ts';
 import { TerminalSession } from '../../shell/terminal-session.ts';
@@ -67,6 +67,13 @@ export interface TypedCommand {
 /** A command's exit status and the screen that it left. */
 export interface CommandResult extends Omit<RunResult, 'screen'> {
   screen: string[];
+}
+
+export interface LineOptions {
+  /** The line stands for one that is typed, so its input is a terminal. A script's input is empty. */
+  isTyped?: boolean | undefined;
+  /** Replaces the host's shell for scripts. */
+  ownShell?: Shell | undefined;
 }
 
 /** The time that a command gets to clean up after its timeout. Compose waits 10 s for a container to stop. */
@@ -393,14 +400,13 @@ export class CommandRunner {
   /**
    * Starts a command in the host's shell for scripts, which keeps its variables and directory from one command to the
    * next. After `limitSeconds` of virtual time it gets Ctrl-C, and it is left behind if that does not end it.
-   * `ownShell` replaces the shell for scripts.
    */
   start(
     host: string,
     command: string,
     columns: number,
     limitSeconds?: number,
-    ownShell?: Shell,
+    { isTyped, ownShell }: LineOptions = {},
   ): { ended: Promise<CommandResult>; interrupt(): void } | null {
     this.#addMissingHosts();
     const shell = ownShell ?? this.#shells.get(host) ?? this.createShell(host);
@@ -415,7 +421,7 @@ export class CommandRunner {
     };
     driver.touch();
     const executed = shell.execute(command, {
-      stdin: new TextInput(''),
+      stdin: isTyped ? new UnattendedTerminal() : new TextInput(''),
       stdout: output.stream('stdout'),
       stderr: output.stream('stderr'),
       signal: source.signal,
@@ -445,8 +451,14 @@ export class CommandRunner {
   }
 
   /** Runs a command to its end or its limit, advancing time as needed. */
-  async run(host: string, command: string, columns: number, limitSeconds: number): Promise<CommandResult> {
-    const running = this.start(host, command, columns, limitSeconds);
+  async run(
+    host: string,
+    command: string,
+    columns: number,
+    limitSeconds: number,
+    options?: LineOptions,
+  ): Promise<CommandResult> {
+    const running = this.start(host, command, columns, limitSeconds, options);
     if (!running) throw new Error(`no host named ${host}`);
     const limit = this.driver.world.now + (limitSeconds + GRACE_SECONDS + 1) * 1_000_000;
     if (!(await this.driver.settle(running.ended, limit))) running.interrupt();

@@ -196,7 +196,13 @@ export const actionSchema = v.variant('kind', [
 
 const lectureNote = v.variant('is', [
   v.object({ is: v.literal('typed'), line: count(), host: name, command: v.string() }),
-  v.object({ is: v.literal('ended'), line: count(), exit: v.number(), stdin: v.optional(v.string()) }),
+  v.object({
+    is: v.literal('ended'),
+    line: count(),
+    exit: v.number(),
+    stdin: v.optional(v.string()),
+    silentLines: v.optional(v.array(count())),
+  }),
   v.object({ is: v.literal('saved'), host: name, file: v.optional(v.object({ path: v.string(), text: v.string() })) }),
   v.object({ is: v.literal('clicked') }),
   v.object({ is: v.literal('undone'), action: actionSchema }),

@@ -49,6 +49,7 @@ describe('a preview', () => {
     ['docker service rm web', '! The service web would be removed, with its 6 tasks.'],
     ['docker service scale web=2', 'web would have 2/2 replicas.'],
     ['docker service ls', 'No node, service or volume would be lost within 30 s.'],
+    ['docker run -it --rm alpine true', 'No node, service or volume would be lost within 30 s.'],
     ['docker service rm nosuch', '! The command would fail: Error response from daemon: service nosuch not found'],
     ['docker service rm --forse web', '! The command would fail: unknown flag: --forse'],
     ['docker service update --image ngnix web', '! The command would end with an error: service update paused'],

@@ -96,7 +96,7 @@ function onlyIn<Result>(
 /** Yields a finite number of lines, because some programs read to the end. */
 function alwaysYes(): InputStream {
   let left = 8;
-  return { isTerminal: false, read: async () => (left-- > 0 ? 'y\n' : null) };
+  return { isTerminal: true, read: async () => (left-- > 0 ? 'y\n' : null) };
 }
 
 /** Returns true if the exit status comes from the preview's own Ctrl-C. */

@@ -7,7 +7,7 @@ import { assignTo } from '../interpreter/assignments.ts';
 import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { descriptorOf } from '../interpreter/io.ts';
 import { CancelSource } from '../os/cancel.ts';
-import { LineReader, readAll } from '../os/line-reader.ts';
+import { LineReader, readAll, silently } from '../os/line-reader.ts';
 import type { ShellInput } from '../os/streams.ts';
 import type { InputStream } from '../process.ts';
 import { builtinOptions, reportError } from './builtin-support.ts';
@@ -49,7 +49,8 @@ export const read: Builtin = async (call) => {
   const timeout = given.value('t');
   const seconds = timeout === null ? null : Number(timeout);
   if (seconds !== null && !(seconds >= 0)) return reportError(call, `${timeout}: invalid timeout specification`);
-  const { text, isWhole, timedOut } = await withTimeout(call, seconds, (signal) => readRecord(input, options, signal));
+  const readInTime = () => withTimeout(call, seconds, (signal) => readRecord(input, options, signal));
+  const { text, isWhole, timedOut } = await (given.has('s') ? silently(input, readInTime) : readInTime());
   if (call.io.signal.aborted) return 130;
   await store(call, given.value('a'), args, text, options);
   return timedOut ? TIMED_OUT : isWhole ? 0 : 1;

@@ -97,3 +97,13 @@ export async function readAll(input: InputStream, signal?: CancelSignal): Promis
     pieces.push(piece);
   }
 }
+
+/** Reads as a password prompt does. A terminal echoes nothing, not even Enter. */
+export async function silently<Result>(input: InputStream, read: () => Promise<Result>): Promise<Result> {
+  input.setSilent?.(true);
+  try {
+    return await read();
+  } finally {
+    input.setSilent?.(false);
+  }
+}

@@ -109,7 +109,7 @@ export class Pipe implements ShellInput, OutputStream {
 
 /** Input whose text is known in advance: a file, a here document or `/dev/null`. */
 export class TextInput implements ShellInput {
-  readonly isTerminal = false;
+  readonly isTerminal: boolean = false;
   readonly isFile: boolean;
   #text: string;
 
@@ -202,5 +202,14 @@ export class GuardedOutput implements OutputStream {
 
   cut(): void {
     this.#cut = true;
+  }
+}
+
+/** A terminal at which nobody types. A program that reads it gets the end of input, as after Ctrl-D. */
+export class UnattendedTerminal extends TextInput {
+  override readonly isTerminal = true;
+
+  constructor() {
+    super('');
   }
 }

@@ -95,6 +95,7 @@ export function gatedInput(
       return input.edit;
     },
     ...(input.setRaw ? { setRaw: (isRaw: boolean) => input.setRaw?.(isRaw) } : {}),
+    ...(input.setSilent ? { setSilent: (isSilent: boolean) => input.setSilent?.(isSilent) } : {}),
     ...('unread' in input
       ? { unread: (text: string) => (input as InputStream & { unread(text: string): void }).unread(text) }
       : {}),

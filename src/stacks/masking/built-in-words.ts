@@ -145,9 +145,9 @@ itself jar java jenkins_home join join-token join_cluster journalctl jq-binary j
 kafka-broker-api-versions kafka-cluster kafka-server-start kafka-topics keep-alive keepalive_timeout keeps keepsData
 kernel-name kernel-release key key.txt key1 key2 kibana-docker kill kill-after kind label label-add label-file
 label-rm label_file lacks language-packages larch64 large-prefix latest leader leader-dies leader-isolated least_conn
-least_time leave left-behind lenientPrograms lenientScripts lesson lf-string lib libcontainerd library library.yml
-library_api library_data library_db library_web limit limit-cpu limit-memory limit_bytes limit_except line lines
-link-cut link-local-ip link-mend link-quality link_local_ips links-mend linux linux-gnu list list-units listen
+least_time leave left-behind lenientPrograms lenientScripts lenientUrls lesson lf-string lib libcontainerd library
+library.yml library_api library_data library_db library_web limit limit-cpu limit-memory limit_bytes limit_except line
+lines link-cut link-local-ip link-mend link-quality link_local_ips links-mend linux linux-gnu list list-units listen
 listen-addr listening live live-restore load-server-state-from-file load_dotenv load_module loadbalancer loan loans
 local local-config local_ip local_port locale-gen localhost localityName localvar_inherit localvar_unset location
 locked locks log log-all log-behind log-driver log-forward log-hash log-level log-mismatch log-opt log-profile

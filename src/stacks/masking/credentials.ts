@@ -8,6 +8,7 @@ import { CONNECTION_PASSWORDS, isCredentialPath, SECRET_NAME } from '../../lib/c
 import { readPem } from '../../lib/tls/pem.ts';
 import { isBetweenStrings, unenclosed } from './enclosures.ts';
 import { isIdentifier } from './harmless-words.ts';
+import { pipedCredentialsIn } from './piped-input.ts';
 import type { Place, Span } from './place.ts';
 
 const FURTHER_NAMES =
@@ -95,9 +96,6 @@ const ANNOUNCED = [
     String.raw`>(?<=(?:^[ \t]*user|--user|setuser) .{1,300}[ "']>)([^\s"']+)`,
     String.raw`:(?:\$+(?:apr1|2[abxy]\$+\d\d|[156])\$+|\{SHA\})([\w./+=]+)(?:\$+([\w./+=]+))?`,
     String.raw`\b(SWM(?:TKN|KEY)-[\w+/=-]{8,})`,
-    // The input of a command.
-    String.raw`\b(?:echo|printf)(?: +-\w+| +["']?%s(?:\\n)?["']?)* +${VALUE}(?:\\n)? *\|[^|;\n]{0,200}(?:secret create|login\b|passwd\b)`,
-    String.raw`(?:secret create|login)\b[^|;\n]{0,200}<<< *${VALUE}`,
   ].map((pattern) => new RegExp(pattern, 'dgim')),
   ...CONNECTION_PASSWORDS.map(({ source }) => new RegExp(source, 'dg')),
 ];
@@ -187,9 +185,17 @@ function announcedIn(text: string, { kind }: Place): Span[] {
     ...[...text.matchAll(WRITTEN)]
       .filter(({ groups }) => isCredentialPath(groups!.path!) && !groups!.path!.includes('env'))
       .flatMap((match) => captured(text, match, 1, 4)),
+    ...pipedCredentialsIn(text).flatMap((span) => inputAt(text, span)),
     ...keyLines(text),
   ];
   return [...logins, ...others.filter(({ from }) => !logins.some((login) => login.from === from))];
+}
+
+/** An input of several lines keeps its form, as the secret that it becomes does. */
+function inputAt(text: string, { from, to }: Span): Span[] {
+  const input = text.slice(from, to);
+  if (!input.includes('\n')) return credentialAt(text, from, to);
+  return secretIn(input, { kind: 'secret' }).map((span) => ({ ...span, from: from + span.from, to: from + span.to }));
 }
 
 /** The lines between the armour of a real private key. */

@@ -89,9 +89,18 @@ class Walk {
     if (key === 'text' && typeof parent.path === 'string') return this.#file(parent.path, text);
     if (key === 'text' && parent.kind !== 'input') return this.#json(text, around, 'output');
     if (key === 'value' && typeof parent.id === 'string') return this.#assumed(parent.id, text);
+    if (key === 'stdin' && Array.isArray(parent.silentLines)) return this.#keys(text, parent.silentLines);
     if (key === 'Constraints') return this.#constraint(text, around);
     const misplaced = key === 'Image' ? rewriteMisplaced(text, parent, this.#rewrite) : null;
     return misplaced ?? this.#rewrite(text, { kind: kindOf(key, parent) ?? around.otherwise, holder });
+  }
+
+  /** What was typed at a silent prompt is a secret. */
+  #keys(text: string, silentLines: readonly unknown[]): string {
+    return text
+      .split('\n')
+      .map((line, index) => this.#rewrite(line, { kind: silentLines.includes(index) ? 'secret' : 'line' }))
+      .join('\n');
   }
 
   #file(path: string, text: string): string {

@@ -136,12 +136,24 @@ test.each([
 test.each([
   'echo «correct-horse» «BlueDragon» «sunshinesunshine» «grey.heron» >> site/a.js',
   'docker exec web ./unlock "«correct-horse»" --as=«BlueDragon»',
+  'echo «hedgehog» | docker secrte create pw -; printf %s "«otter»" | sudo docker create secret pw -',
+  "echo -n «grey heron» | base64 | docker -H ssh://node1 scrt create pw -; printf '%s\\n' '«stork»' | dokcer logni",
+  'docker secert create pw - <<< «hedgehog»; echo «otter» | ssh node1 docker service secret pw',
+  'docker secrte create pw - <<EOF\n«hedgehog»\nEOF',
+  'docker secrte create env - <<EOF\nA=«otter»\nB=«heron»\nEOF\ncat > login.html <<EOF\nhello\nEOF',
+  'read -rs -p "Word: " A <<< «hedgehog»; echo «otter» | read -s B; read C <<< heron',
+  'echo hedgehog | docker config create a -; echo otter | docker -H node1 exec -i web cat; echo y | docker image prune',
+  'echo hedgehog | xargs docker service rm; echo $word | docker secrte create pw -; echo otter || docker ps',
   'docker swarm unlock-key; docker-machine ls; docker service update --update-order start-first --log-driver json-file web',
   "docker service create --constraint 'node.platform.os != windows' --mode replicated-job --restart-condition on-failure nginx",
   "docker inspect -f '{{json .Spec.TaskTemplate}}' web | jq .ContainerSpec; for my_host in a b; do ssh $my_host; done",
 ])('the typed line %s', (line) => {
   const { command } = masked({ command: line.replace(/[«»]/g, '') });
   expect(command.replace(/placeholder\d+/g, '*')).toBe(line.replace(/«.*?»/g, '*'));
+});
+
+test('a line that was typed at a silent prompt is private, even if it is a built-in word', () => {
+  expect(masked({ stdin: 'robert\nredis\n', silentLines: [1] }).stdin).toMatch(/^robert\nplaceholder\d*\n$/);
 });
 
 test.each([

@@ -8,7 +8,7 @@ import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 type TypedNote = Extract<LectureNote, { is: 'typed' }>;
 
 /** Takes a command's exit status, and what it has read from the keyboard. */
-export type EndLine = (exit: number, stdin?: string) => void;
+export type EndLine = (exit: number, stdin?: string, silentLines?: readonly number[]) => void;
 
 const AT_FIRST: ShownNote = { is: 'shown', view: 'cluster', on: [], off: [] };
 
@@ -36,13 +36,13 @@ export class NoteTaker {
     this.#running++;
     this.#pending = note;
     this.beforeInput();
-    return (exit, stdin) => {
+    return (exit, stdin, silentLines = []) => {
       this.#running--;
       if (this.#pending === note) this.#pending = null;
       // Undo, or a change of branch, may have taken the line away.
       const typed = this.#travel.branch.recording.inputs[note.line];
-      if (typed?.kind === 'note' && typed.note === note)
-        this.add({ is: 'ended', line: note.line, exit, ...(stdin && !isKeptOut && { stdin }) });
+      const keys = stdin && !isKeptOut && { stdin, ...(silentLines.length > 0 && { silentLines }) };
+      if (typed?.kind === 'note' && typed.note === note) this.add({ is: 'ended', line: note.line, exit, ...keys });
     };
   }
 

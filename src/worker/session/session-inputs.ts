@@ -52,7 +52,13 @@ export class SessionInputs {
     if (action.kind !== 'command' && action.kind !== 'add-node') this.#loaded.notes.noteClick();
   }
 
-  async run({ host, command, columns = DEFAULT_COLUMNS, timeout = RUN_SECONDS }: PageCall<'run'>): Promise<RunResult> {
+  async run({
+    host,
+    command,
+    columns = DEFAULT_COLUMNS,
+    timeout = RUN_SECONDS,
+    isTyped = false,
+  }: PageCall<'run'>): Promise<RunResult> {
     const loaded = this.#loaded;
     if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
     const runner = await loaded.unlessReplaced(loaded.commands());
@@ -60,14 +66,14 @@ export class SessionInputs {
     loaded.actions.announce({ kind: 'command', host, command });
     const end = loaded.noteCommand(host, command);
     if (!this.#context.pacer.playing) {
-      const mirrored = this.mirrorCommand(host, command, timeout);
-      const result = await this.#context.exclusive(() => runner.run(host, command, columns, timeout));
+      const mirrored = this.mirrorCommand(host, command, timeout, isTyped);
+      const result = await this.#context.exclusive(() => runner.run(host, command, columns, timeout, { isTyped }));
       end(result.exit);
       await mirrored;
       return { ...result, screen: result.screen.join('\n') };
     }
-    this.mirrorCommand(host, command, timeout);
-    const running = runner.start(host, command, columns, timeout)!;
+    this.mirrorCommand(host, command, timeout, isTyped);
+    const running = runner.start(host, command, columns, timeout, { isTyped })!;
     this.#context.wake();
     const result = await this.#withoutSlowMotion(running.ended);
     end(result.exit);
@@ -78,7 +84,7 @@ export class SessionInputs {
    * Runs a command line on the other side at the same virtual time. A script's command has a `timeout`, and paused time
    * advances there until it has ended.
    */
-  async mirrorCommand(host: string, command: string, timeout?: number): Promise<void> {
+  async mirrorCommand(host: string, command: string, timeout?: number, isTyped = true): Promise<void> {
     const other = this.#mirror();
     if (!other) return;
     const loaded = other.#loaded;
@@ -89,8 +95,8 @@ export class SessionInputs {
     loaded.actions.announce({ kind: 'command', host, command });
     const ended =
       timeout !== undefined && !this.#context.pacer.playing
-        ? other.#context.exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, timeout))
-        : runner.start(host, command, DEFAULT_COLUMNS, timeout, shell)!.ended;
+        ? other.#context.exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, timeout, { isTyped }))
+        : runner.start(host, command, DEFAULT_COLUMNS, timeout, { isTyped, ownShell: shell })!.ended;
     other.#context.wake();
     const { exit, screen } = await ended;
     this.#context.post({ type: 'ran-beside', host, command, exit, screen: screen.join('\n') });

@@ -1,6 +1,6 @@
 /** `docker login`, `docker logout`. Source: `cli: cli/command/registry/login.go, logout.go`. */
 
-import { readAll } from '../../../shell/os/line-reader.ts';
+import { readAll, silently } from '../../../shell/os/line-reader.ts';
 import type { Process } from '../../../shell/process.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
 import { type Command, type CommandContext, requiresMaxArgs } from '../command.ts';
@@ -83,8 +83,10 @@ async function credentialsGiven({ flags, process, out }: CommandContext): Promis
     return ((await process.stdin.read(process.signal)) ?? '').trim();
   };
   const name = given.username || (await ask('Username: '));
-  // Simplified: the password is echoed.
-  return { username: name, password: given.password || (await ask('Password: ')) };
+  if (given.password !== '') return { ...given, username: name };
+  const typed = await silently(process.stdin, () => ask('Password: '));
+  out('\n');
+  return { username: name, password: typed };
 }
 
 function unencrypted(process: Process): string {

@@ -1,5 +1,6 @@
 /** `docker swarm unlock` and `docker swarm unlock-key`. Source: `docker/cli: cli/command/swarm/unlock.go, unlock_key.go`. */
 import type { Info, Swarm } from '../../../docker/engine-api.ts';
+import { silently } from '../../../shell/os/line-reader.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
 import { fetchUnlockKey, unlockText } from './join-command-text.ts';
@@ -36,7 +37,7 @@ async function unlock(context: CommandContext): Promise<number> {
   if (info.Swarm.LocalNodeState === 'inactive') return context.fail('Error: This node is not part of a swarm');
   if (info.Swarm.LocalNodeState !== 'locked') return context.fail('Error: swarm is not locked');
   if (process.stdin.isTerminal) context.out('Enter unlock key: ');
-  const key = ((await process.stdin.read(process.signal)) ?? '').trim();
+  const key = ((await silently(process.stdin, () => process.stdin.read(process.signal))) ?? '').trim();
   if (process.stdin.isTerminal) context.out('\n');
   await api.post('/swarm/unlock', { body: { UnlockKey: key } });
   return 0;

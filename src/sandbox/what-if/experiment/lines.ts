@@ -40,7 +40,7 @@ export async function runLines(
     runner ??= shells(driver);
     const [, named = '', rest = ''] = /^([\w.-]+):\s+(.*)$/s.exec(line) ?? [];
     const [host, command] = named ? [named, rest] : [managerOf(trial), line];
-    const running = runner.start(host, command, COLUMNS, COMMAND_SECONDS);
+    const running = runner.start(host, command, COLUMNS, COMMAND_SECONDS, { isTyped: true });
     if (!running) return t`no host is named "${host}"`;
     hosts.add(host);
     let hasEnded = false;

@@ -44,7 +44,7 @@ export async function runSetup(setup: readonly string[], signal: AbortSignal): P
 export async function performSilently(move: Move, carriesOver = false): Promise<string> {
   if (move.kind === 'command') {
     const command = await withJoinTokens(move.command);
-    const { result } = await call({ call: 'run', host: move.host, command, carriesOver });
+    const { result } = await call({ call: 'run', host: move.host, command, carriesOver, isTyped: true });
     return `${result.screen}\n`;
   }
   if (move.kind === 'fault') await causeFault(resolveFault(move.fault, await latestSnapshot()));
