@@ -22,7 +22,7 @@ test('a command that asks for a terminal has one in the replay', async () => {
   await answer(teacher, 'cd /tmp && docker exec --tty -i web sh', 'echo one\r', 'exit\r');
   await answer(teacher, 'docker exec -ti $(docker ps -q | head -1) sh', 'echo two\r', '\x04');
   await answer(teacher, 'docker run --rm -it alpine sh', '\x04');
-  await answer(teacher, 'docker run --rm -it nginx:1.26', '\x03');
+  await answer(teacher, `docker run --rm -it nginx:1.26 sh -c "nginx -g 'daemon off;'"`, '\x03');
   const kept = await teacher.keep();
   expect(outputsOf(kept).slice(1)).toEqual([
     expect.stringContaining('nginx.conf'),
