@@ -101,7 +101,7 @@ class Network {
 
   /** Sends a request, and leaves its story. */
   async send(address: string): Promise<void> {
-    await this.view.getByRole('button', { name: `Send a request to ${address}`, exact: true }).click();
+    await this.view.getByRole('button', { name: new RegExp(`^Send a request to ${address}(;|$)`) }).click();
     await this.stopFollowing();
   }
 }

@@ -158,7 +158,6 @@ const PAUSED_BY_THE_PAGE: Record<string, (swarm: SwarmPage) => Promise<unknown>>
   async 'a scene'(swarm) {
     await swarm.openRunning('./?scene=leader-dies');
     await expect(swarm.page.locator('[aria-label="Presenter"]')).toHaveAttribute('aria-busy', 'false');
-    await swarm.page.keyboard.press('t');
   },
 };
 

@@ -113,7 +113,7 @@ test('an update goes through the slots two at a time, and failed tasks are repla
   const lane = (slot: number) => page.getByRole('button', { name: new RegExp(`^web\\.${slot}: `) });
   await expect(lane(6)).toBeVisible();
   await expect(swarm.stage.getByText('This view shows what the managers believe.')).toBeVisible();
-  await expect(lane(1)).toHaveAccessibleName(/^web\.1: Running on node\d$/);
+  await expect(lane(1)).toHaveAccessibleName(/^web\.1: Running on (node\d); web\.1 \1$/);
 
   const command = 'docker service update -d --image nginx:1.27 --update-parallelism 2 --update-delay 3s web';
   await page.evaluate((line) => window.swarmscope.run('node1', line), command);
@@ -123,7 +123,8 @@ test('an update goes through the slots two at a time, and failed tasks are repla
     const names = await page
       .getByRole('button', { name: /^web\.\d: / })
       .evaluateAll((all) => all.map((one) => one.ariaLabel));
-    return names.filter((name) => name?.includes('; ')).length;
+    // A name lists the slot's tasks, and then the words of its label.
+    return names.filter((name) => /; (?!web\.)/.test(name!)).length;
   };
   await expect.poll(changing).toBe(2);
   await swarm.advance(40);
@@ -140,7 +141,7 @@ test('an update goes through the slots two at a time, and failed tasks are repla
   );
   await swarm.advance(12);
   await swarm.painted();
-  await expect(lane(3)).toHaveAccessibleName(/Failed on node\d; Running on node\d$/);
+  await expect(lane(3)).toHaveAccessibleName(/Failed on node\d; Running on (node\d); web\.3 \1$/);
 });
 
 test('a global service has a lane for each node, and axe finds nothing serious @long', async ({ swarm }) => {
