@@ -49,6 +49,8 @@ export interface LectureChapter {
   /** The page that the Browser showed. */
   url?: string | undefined;
   asked?: AskedNote;
+  /** The services that it creates, by their names in the decisions (`slot-course.ts`). */
+  creates?: readonly string[];
   /** The class's cluster at its end. Null if it changed nothing there. */
   end: ClusterState | null;
 }

@@ -14,6 +14,20 @@ export const REMOVED = '-';
  */
 export type TaskOrigin = 'restart' | 'move' | 'new';
 
+/** A service that is created again has courses of its own: `web`, then `web+1`. `earlier` counts its removals. */
+export const generationName = (service: string, earlier: number): string =>
+  earlier > 0 ? `${service}+${earlier}` : service;
+
+/** Splits the name of a course, such as `web+1.3`. A service's own name has neither sign. */
+export function partsOfCourse(name: string): { service: string; earlier: number; slot: string } {
+  const [generation = '', slot = ''] = name.split('.');
+  const [service = '', earlier = 0] = generation.split('+');
+  return { service, earlier: Number(earlier), slot };
+}
+
+export const courseName = ({ service, earlier, slot }: ReturnType<typeof partsOfCourse>): string =>
+  `${generationName(service, earlier)}.${slot}`;
+
 /** Is told each entry of a slot's course. */
 export type SlotWatcher = (slot: string, entry: string) => void;
 

@@ -77,6 +77,7 @@ export class TerminalSession {
   #decoder = new KeyDecoder();
   #editor: LineEditor;
   #painter: LinePainter;
+  #hadInterrupt = false;
   #running: CancelSource | null = null;
   /** Lines of a command that is not complete yet. */
   #pending = '';
@@ -324,6 +325,7 @@ export class TerminalSession {
   async #run(source: string): Promise<void> {
     const running = new CancelSource();
     this.#running = running;
+    this.#hadInterrupt = false;
     this.#printed = 'lines';
     this.onCommand(source);
     this.onLine(null);
@@ -332,7 +334,10 @@ export class TerminalSession {
     this.#input.open(running.signal);
     const io = { stdin: this.#input, stdout: output, stderr: output, signal: running.signal };
     const status = await this.shell.execute(source, io);
-    this.onEnd(status, this.#input.consumed, this.#input.silentLines);
+    // A command may catch Ctrl-C and succeed, as `docker service create` does. It was cut short all the same, but a list
+    // goes on with its next command.
+    const isCut = this.#hadInterrupt && !/[;&\n]/.test(source);
+    this.onEnd(isCut ? INTERRUPTED : status, this.#input.consumed, this.#input.silentLines);
     const hint = status === 0 || status === INTERRUPTED ? null : pasteHint(source);
     if (hint) this.#notes.push(noteLine(hint));
     this.#input.close();
@@ -376,6 +381,7 @@ export class TerminalSession {
   }
 
   #interruptRunning(): void {
+    this.#hadInterrupt = true;
     this.#waiting = [];
     this.onDiscard(this.#typed.splice(0));
     // The shell adds a newline after a killed program. A program that catches Ctrl-C continues on the same line.

@@ -9,7 +9,7 @@ import { INTERRUPTED } from '../../shell/os/exit-status.ts';
 import { MAX_WAIT_SECONDS } from '../format/move.ts';
 import { COMMAND_SECONDS } from '../trials/move-player.ts';
 import type { Observed } from './class-run.ts';
-import { inputsOf, type Remarks } from './lecture-actions.ts';
+import { inputsOf, type LectureAction, type Remarks } from './lecture-actions.ts';
 import { commandTitle, requestSubject, type Subject, subjectOf } from './subject.ts';
 
 /** These prepare the next action. Any other command that changes nothing looks at the result of the last one. */
@@ -29,7 +29,36 @@ interface Group {
   after: LectureChapter[];
 }
 
-export function chaptersOf(all: readonly Observed[], remarks: Remarks): LectureChapter[] {
+/** An action of the lesson, with the seconds that it waits afterwards, and those that it leaves out of the class's gap. */
+export interface TimedAction extends Pick<Observed, 'action' | 'move' | 'url'> {
+  /** A command's status in class, if it ran to its end. */
+  exit: number | undefined;
+  wait: number;
+  spare: number;
+}
+
+/** The seconds to add to the wait after an action (`needed-waits.ts`). */
+export type Waits = ReadonlyMap<LectureAction, number>;
+
+export function chaptersOf(all: readonly Observed[], remarks: Remarks, waits: Waits = new Map()): LectureChapter[] {
+  const { leading, groups } = grouped(all, remarks);
+  return [...leading, ...groups.flatMap((group) => [chapterOf(group, remarks, waits), ...group.after])];
+}
+
+export function timedActionsOf(all: readonly Observed[], remarks: Remarks): TimedAction[] {
+  return grouped(all, remarks).groups.flatMap(({ members }) =>
+    members.map((member) => {
+      const { action, move, url, nextAt, isHeld, isOvertaken } = member;
+      const wait = storySeconds(member, member === members.at(-1));
+      const gap = Math.min(MAX_WAIT_SECONDS, Math.round((nextAt - endOf(member)) / SECOND));
+      const end = action.is === 'line' && action.end?.at === member.until ? action.end : undefined;
+      const spare = isHeld || isOvertaken ? 0 : Math.max(0, gap - wait);
+      return { action, move, ...(url && { url }), exit: end?.exit, wait, spare };
+    }),
+  );
+}
+
+function grouped(all: readonly Observed[], remarks: Remarks): { leading: LectureChapter[]; groups: Group[] } {
   const groups: Group[] = [];
   const leading: LectureChapter[] = [];
   const questions = latestQuestions(remarks.asked);
@@ -55,7 +84,7 @@ export function chaptersOf(all: readonly Observed[], remarks: Remarks): LectureC
   }
   if (preparing.length > 0)
     groups.push({ subject: null, names: new Set(), members: preparing, isReviewed: true, follows: false, after: [] });
-  return [...leading, ...groups.flatMap((group) => [chapterOf(group, remarks), ...group.after])];
+  return { leading, groups };
 }
 
 /**
@@ -141,14 +170,14 @@ function continues({ subject, names, members, isReviewed, after }: Group, next: 
   return !isReviewed && (SERIES.includes(next.topic) || members.at(-1)!.isOvertaken || members.at(-1)!.isHeld);
 }
 
-function chapterOf({ subject, names, members, follows }: Group, { shown }: Remarks): LectureChapter {
+function chapterOf({ subject, names, members, follows }: Group, { shown }: Remarks, waits: Waits): LectureChapter {
   const [first, last] = [members[0]!, members.at(-1)!];
   const midway = (first.action.at + Math.max(last.until, last.activeUntil)) / 2;
   const { at: _at, ...view } = shown.findLast(({ at }) => at <= Math.max(midway, first.action.at)) ?? { at: 0 };
   return {
     title: subject?.title([...names], last.nodes) ?? commandTitle(first),
     topic: subject?.topic ?? 'other',
-    moves: members.flatMap((member) => [member.move ?? [], waitAfter(member, member === last)].flat()),
+    moves: members.flatMap((member) => [member.move ?? [], waitAfter(member, member === last, waits)].flat()),
     failing: members.flatMap((member) =>
       hasFailed(member) || member.move?.includes(': timeout ') ? member.move! : [],
     ),
@@ -156,24 +185,32 @@ function chapterOf({ subject, names, members, follows }: Group, { shown }: Remar
     follows,
     url: members.findLast(({ url }) => url)?.url,
     end: last.end,
+    creates: members.flatMap(({ creates }) => creates),
   };
 }
 
 /** Effects within this time of a command's end need no wait. */
 const AT_ONCE: Micros = 50_000;
 
+function waitAfter(observed: Observed, endsChapter: boolean, waits: Waits): string[] {
+  const seconds = storySeconds(observed, endsChapter) + (waits.get(observed.action) ?? 0);
+  // A scene lets time pass at the end of a step that does not say otherwise.
+  return seconds > 0 || (observed.isHeld && endsChapter) ? [`wait ${seconds}`] : [];
+}
+
+const endOf = ({ action, until }: Observed): Micros => Math.min(until, action.at + COMMAND_SECONDS * SECOND);
+
 /**
  * An action that came in the middle of a story comes at the same point again. Otherwise the teacher's talking is left
  * out, and the wait has a margin, because timers run differently in each replay.
  */
-function waitAfter(observed: Observed, endsChapter: boolean): string[] {
-  const { action, until, activeUntil, nextAt, isOvertaken, isHeld } = observed;
-  // A scene lets time pass at the end of a step that does not say otherwise.
-  if (isHeld) return endsChapter ? ['wait 0'] : [];
-  const from = Math.min(until, action.at + COMMAND_SECONDS * SECOND);
-  const wait = (seconds: number): string[] => (seconds > 0 ? [`wait ${Math.min(MAX_WAIT_SECONDS, seconds)}`] : []);
-  if (isOvertaken) return wait(Math.max(endsChapter ? 1 : 0, Math.round((nextAt - from) / SECOND)));
-  if (activeUntil - from < AT_ONCE) return [];
+function storySeconds(observed: Observed, endsChapter: boolean): number {
+  const { activeUntil, nextAt, isOvertaken, isHeld } = observed;
+  if (isHeld) return 0;
+  const from = endOf(observed);
+  const limited = (seconds: number): number => Math.min(MAX_WAIT_SECONDS, seconds);
+  if (isOvertaken) return limited(Math.max(endsChapter ? 1 : 0, Math.round((nextAt - from) / SECOND)));
+  if (activeUntil - from < AT_ONCE) return 0;
   const seconds = (activeUntil - from) / SECOND;
-  return wait(seconds < 1.5 ? 2 : Math.ceil((seconds + Math.min(6, seconds / 2)) / 5) * 5);
+  return limited(seconds < 1.5 ? 2 : Math.ceil((seconds + Math.min(6, seconds / 2)) / 5) * 5);
 }

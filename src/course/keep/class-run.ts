@@ -2,6 +2,7 @@
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { ClusterState } from '../../protocol/kept-lecture.ts';
 import type { Decisions } from '../../protocol/replay.ts';
+import { generationName } from '../../protocol/slot-course.ts';
 import { SECOND } from '../../sandbox/copy/trial.ts';
 import { positionOf, type SavedSession } from '../../sandbox/saved/saved-session.ts';
 import { Replayer } from '../../sandbox/simulation/recording.ts';
@@ -16,6 +17,8 @@ import { followSlots } from './slot-courses.ts';
 export interface Observed extends Written {
   action: LectureAction;
   events: TraceEvent[];
+  /** The services that it has created, as `generationName` calls them. */
+  creates: string[];
   /** The last time at which a story was under way, or the cluster changed. */
   activeUntil: Micros;
   /** A story was still under way when the next action came. */
@@ -54,6 +57,7 @@ export async function observeClass(
   const replayer = new Replayer(world, session.inputs);
   const observed: Observed[] = [];
   const courses = followSlots(world);
+  const removals = new Map<string, number>();
   let isTelling = false;
 
   const observe = (): void => {
@@ -64,7 +68,14 @@ export async function observeClass(
     const changes = events.filter(
       ({ kind }) => CHANGE.test(kind) || /^(network|secret|config|node|cluster)\./.test(kind),
     );
-    for (const event of changes) current.events.push(event);
+    for (const event of changes) {
+      current.events.push(event);
+      if (event.kind !== 'service.created' && event.kind !== 'service.removed') continue;
+      const { name } = event.data;
+      const earlier = removals.get(name) ?? 0;
+      if (event.kind === 'service.removed') removals.set(name, earlier + 1);
+      else current.creates.push(generationName(name, earlier));
+    }
     const changedAt = changes.findLast(({ kind }) => CHANGE.test(kind))?.at ?? 0;
     if (isTelling || changedAt < current.until + UNTOLD_TIME)
       current.activeUntil = Math.max(current.activeUntil, changedAt);
@@ -94,7 +105,7 @@ export async function observeClass(
     close();
     const written = writeAction(action, world, actions[number + 1]?.at ?? session.at);
     const open = { isOvertaken: false, isHeld: false, nextAt: at, end: {}, nodes: 0 };
-    observed.push({ ...written, ...open, action, events: [], activeUntil: at });
+    observed.push({ ...written, ...open, action, events: [], creates: [], activeUntil: at });
   }
   await playWhile(session.at - 1);
   replayer.playToPosition(positionOf(session));

@@ -1,6 +1,8 @@
 /** The teacher's edits to a kept lecture. Each returns a new draft, so that Undo is a list of them. */
 import { t } from '@lingui/core/macro';
-import type { Lecture, LectureChapter, ReplayPlan, Topic } from '../../protocol/kept-lecture.ts';
+import type { Lecture, LectureChapter, Opening, ReplayPlan, Topic } from '../../protocol/kept-lecture.ts';
+import { PLACEMENT } from '../../protocol/replay.ts';
+import { courseName, generationName, partsOfCourse } from '../../protocol/slot-course.ts';
 import { moveLabel, parseMove } from '../format/move.ts';
 import type { KeptChapter, Prediction } from './write-lesson.ts';
 
@@ -33,9 +35,22 @@ export function draftOf({ chapters }: Lecture, title: string): Draft {
 
 export const tickedOf = ({ chapters }: Draft): DraftChapter[] => chapters.filter(({ isTicked }) => isTicked);
 
-export function planOf({ opening, end, unsteady }: Lecture, draft: Draft): ReplayPlan {
+/** A service whose creation is unticked leaves its nodes out, so that a later one of its name does not get them. */
+export function openingOf({ opening }: Lecture, { chapters }: Draft): Opening {
+  const omitted = new Set(chapters.flatMap(({ isTicked, creates = [] }) => (isTicked ? [] : creates)));
+  if (omitted.size === 0 || 'moment' in opening) return opening;
+  const courses = Object.entries(opening.decisions[PLACEMENT] ?? {}).flatMap(([name, course]) => {
+    const { service, earlier, slot } = partsOfCourse(name);
+    const isKept = Array.from({ length: earlier + 1 }, (_, index) => !omitted.has(generationName(service, index)));
+    return isKept.pop() ? [[courseName({ service, earlier: isKept.filter(Boolean).length, slot }), course]] : [];
+  });
+  return { ...opening, decisions: { ...opening.decisions, [PLACEMENT]: Object.fromEntries(courses) } };
+}
+
+export function planOf(lecture: Lecture, draft: Draft): ReplayPlan {
+  const { end, unsteady } = lecture;
   const chapters = tickedOf(draft).map(({ moves, failing, end, form }) => ({ moves, failing, end, form }));
-  return { opening, end, unsteady, chapters };
+  return { opening: openingOf(lecture, draft), end, unsteady, chapters };
 }
 
 export function withChapter(draft: Draft, key: number, change: Partial<DraftChapter>): Draft {
@@ -57,6 +72,7 @@ export function joinedWithEarlier(draft: Draft, key: number): Draft {
   const joined = withChapter(draft, earlier.key, {
     moves: [...earlier.moves, ...later.moves],
     failing: [...earlier.failing, ...later.failing],
+    creates: [...(earlier.creates ?? []), ...(later.creates ?? [])],
     words: [earlier.words, later.words].filter(Boolean).join('\n\n'),
     follows: earlier.follows || later.follows,
     url: later.url ?? earlier.url,

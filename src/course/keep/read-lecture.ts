@@ -5,6 +5,7 @@ import type { TraceEvent } from '../../protocol/events.ts';
 import type { Lecture, Opening } from '../../protocol/kept-lecture.ts';
 import { type Decisions, DOWN_AT, LEADER, PLACEMENT, SUCCESSION } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
+import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { countUserInputs } from '../../sandbox/history/ambient-clients.ts';
 import { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
@@ -12,10 +13,15 @@ import { saveSession } from '../../sandbox/saved/saved-branches.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
-import { chaptersOf } from './chapters.ts';
+import { openCluster } from '../challenges/prepare-challenge.ts';
+import { readMarkdownLesson } from '../format/markdown/read-markdown.ts';
+import { StepPlayer } from '../playtest/step-player.ts';
+import { chaptersOf, timedActionsOf } from './chapters.ts';
 import { observeClass } from './class-run.ts';
 import { clusterStateOf } from './cluster-state.ts';
 import { actionsIn } from './lecture-actions.ts';
+import { neededWaits } from './needed-waits.ts';
+import { writeBareLesson } from './write-lesson.ts';
 
 /**
  * The lesson gets its words from `masked`. `played` is the same history in the form that replays as the class saw it,
@@ -37,10 +43,9 @@ export async function readLecture(
 
   const world = platform.createWorld({ ...played.start, earlier: played.earlier ?? [] });
   const { observed, unsteady, placement } = await observeClass(played, actions, world, yieldIfDue);
-  const chapters = chaptersOf(observed, remarks);
   const decisions = decisionsOf(
     world,
-    chapters.flatMap(({ moves }) => moves),
+    chaptersOf(observed, remarks).flatMap(({ moves }) => moves),
     observed.flatMap(({ events }) => events),
     placement,
   );
@@ -48,7 +53,22 @@ export async function readLecture(
     ? { start: start.name, decisions }
     : await savedOpening({ ...start, decisions }, clients ? [clients] : [], platform);
   const count = observed.filter(({ move, url }) => move !== null || url).length;
-  return { opening, chapters, actions: count, end: clusterStateOf(world), unsteady };
+  const end = clusterStateOf(world);
+  const open = (): Promise<StepPlayer> => playerAt(opening, platform, yieldIfDue);
+  const waits = await neededWaits({ actions: timedActionsOf(observed, remarks), open, end, unsteady, yieldIfDue });
+  return { opening, chapters: chaptersOf(observed, remarks, waits), actions: count, end, unsteady };
+}
+
+async function playerAt(
+  opening: Opening,
+  platform: SandboxPlatform,
+  yieldIfDue: () => Promise<void>,
+): Promise<StepPlayer> {
+  const lesson = readMarkdownLesson(writeBareLesson({ opening, chapters: [{ moves: ['wait 0'] }] }), '');
+  const { start, travel, files } = await openCluster(lesson, platform, () => {});
+  const { world } = travel.branch;
+  world.observer = null;
+  return new StepPlayer(sandboxOf(world, start, files, platform), yieldIfDue);
 }
 
 function decisionsOf(

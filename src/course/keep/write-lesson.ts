@@ -1,6 +1,6 @@
 /** Writes a kept lecture in the Markdown format of lessons. */
 import { t } from '@lingui/core/macro';
-import type { LectureChapter, Opening, ReplayedChapter, ReplayPlan } from '../../protocol/kept-lecture.ts';
+import type { LectureChapter, Opening, ReplayedChapter } from '../../protocol/kept-lecture.ts';
 import type { AskedNote, ShownNote } from '../../protocol/lecture-note.ts';
 import { splitCode } from '../format/blocks.ts';
 import { writeDecisions } from '../format/markdown/decisions.ts';
@@ -46,7 +46,13 @@ const actions = (block: string, moves: readonly string[]): string[] =>
   moves.length > 0 ? [fenced(block, actionLines(moves))] : [];
 
 /** Only the start and the moves. */
-export function writeBareLesson({ opening, chapters }: Pick<ReplayPlan, 'opening' | 'chapters'>): string {
+export function writeBareLesson({
+  opening,
+  chapters,
+}: {
+  opening: Opening;
+  chapters: readonly Pick<LectureChapter, 'moves'>[];
+}): string {
   return document(
     { title: '-', ...startOf(opening) },
     chapters.flatMap(({ moves }) => ['## -', ...actions('do', moves)]),

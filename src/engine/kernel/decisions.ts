@@ -25,9 +25,11 @@ import {
   SUCCESSION,
 } from '../../protocol/replay.ts';
 import {
+  courseName,
   entryFor,
   hostOf,
   isRemovedNext,
+  partsOfCourse,
   REMOVED,
   RESTARTED,
   type SlotWatcher,
@@ -53,8 +55,10 @@ export interface DecisionState {
   steering: Decisions | null;
   /** How many leaders of the succession have had their turn, and when the favourite's election timer runs out. */
   succession?: { past: number; dueAt?: Micros };
-  /** In a lesson, by slot: how far its course is ahead of its number of placements. */
+  /** In a lesson, by course: how far it is ahead of the number of placements that are logged under its name. */
   leads?: Map<string, number>;
+  /** By name, how often a service has been removed. Only a lesson and a watcher need that. */
+  removals?: Map<string, number>;
   /** By id, the origins of the replacements that await a node. Only a lesson and a watcher need them. */
   origins?: Map<string, TaskOrigin>;
 }
@@ -113,8 +117,9 @@ export class DecisionLog {
     const taken = this.isLesson ? entryFor(...this.courseOf(slot), origin) : null;
     this.note(PLACEMENT, slot, host);
     this.state.origins?.delete(taskId);
-    if (taken !== null) (this.state.leads ??= new Map()).set(slot, taken + 1 - this.placementsOf(slot));
-    this.watcher?.(slot, origin === 'restart' ? RESTARTED + host : host);
+    const course = this.courseNameOf(slot);
+    if (taken !== null) (this.state.leads ??= new Map()).set(course, taken + 1 - this.placementsOf(course));
+    this.watcher?.(course, origin === 'restart' ? RESTARTED + host : host);
   }
 
   /** Returns true if a lesson's class removed this slot next, by scaling down. */
@@ -123,12 +128,25 @@ export class DecisionLog {
   }
 
   noteRemoval(slot: string): void {
-    this.watcher?.(slot, REMOVED);
+    this.watcher?.(this.courseNameOf(slot), REMOVED);
+  }
+
+  noteServiceRemoval(name: string): void {
+    if (!this.isLesson && !this.watcher) return;
+    const removals = (this.state.removals ??= new Map());
+    removals.set(name, (removals.get(name) ?? 0) + 1);
+  }
+
+  private courseNameOf(slot: string): string {
+    if (!this.state.removals) return slot;
+    const parts = partsOfCourse(slot);
+    return courseName({ ...parts, earlier: this.state.removals.get(parts.service) ?? 0 });
   }
 
   private courseOf(slot: string): [course: readonly Value[], next: number] {
     const { steering, leads } = this.state;
-    return [steering?.[PLACEMENT]?.[slot] ?? [], this.placementsOf(slot) + (leads?.get(slot) ?? 0)];
+    const name = this.courseNameOf(slot);
+    return [steering?.[PLACEMENT]?.[name] ?? [], this.placementsOf(name) + (leads?.get(name) ?? 0)];
   }
 
   private placementsOf(slot: string): number {

@@ -72,6 +72,8 @@ test('Keep notices a lesson that ends differently only after a pause', { tags: [
   expect(verdictOn(kept)).toContain('ends differently if a student pauses before “node3 comes back”');
   expect(replay).toMatchObject({ difference: null, afterPause: { chapter: 2, inClass: 'running node3' } });
   expect(differingNames(lecture.end, await endAtStudentPace(lesson, 40))).toEqual([replay.afterPause!.name]);
+  const alike = { ...draft, chapters: draft.chapters.map((chapter) => ({ ...chapter, title: 'Power' })) };
+  expect(verdictOn({ ...kept, draft: alike })).toContain('before “Power (chapter 3)”');
   const joined = await teacher.keep((whole) => joinedWithEarlier(whole, draft.chapters[2]!.key));
   expect(verdictOn(joined)).toBe('The replay ends as your class did.');
 });

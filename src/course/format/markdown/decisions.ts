@@ -2,7 +2,8 @@
  * Reads and writes a lesson's `decisions`, which make it elect the leaders and place the tasks as a class's cluster did.
  * `leaders` lists the winners in order. `down` has, by the number of a winner, the nodes that an earlier leader had marked
  * Down without a majority. `tasks` has each service's hosts by slot, with `/` between a slot's successive tasks,
- * `-` where it has none, and `!` before a restart (`protocol/slot-course.ts`). `ids` repeats the ids that commands mention, by random stream and subject.
+ * `-` where it has none, and `!` before a restart (`protocol/slot-course.ts`). `web+1` is the service `web` after one removal.
+ * `ids` repeats the ids that commands mention, by random stream and subject.
  */
 import * as v from 'valibot';
 import {

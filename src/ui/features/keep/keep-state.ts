@@ -7,7 +7,7 @@ import { create } from 'zustand';
 import { i18n } from '#i18n';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { newFileId } from '../../../course/format/lesson-id.ts';
-import { type Draft, type DraftChapter, draftOf, planOf, tickedOf } from '../../../course/keep/draft.ts';
+import { type Draft, type DraftChapter, draftOf, openingOf, planOf, tickedOf } from '../../../course/keep/draft.ts';
 import { type ChapterResult, writeKeptLesson } from '../../../course/keep/write-lesson.ts';
 import type { KeptValues } from '../../../protocol/import.ts';
 import type { Lecture, LectureReplay, ReplayedChapter } from '../../../protocol/kept-lecture.ts';
@@ -144,7 +144,7 @@ function update(): void {
   if (ticked.length === 0 || awaited?.plan === READING) return;
   if (replayed?.plan !== plan) return void (awaited?.plan !== plan && replay(lecture, draft, plan));
   const chapters = ticked.map((chapter) => [chapter, replayed.chapters.get(chapter.key)!] as const);
-  const source = writeKeptLesson({ id: kept.fileId, title: draft.title, opening: lecture.opening, chapters });
+  const source = writeKeptLesson({ id: kept.fileId, title: draft.title, opening: openingOf(lecture, draft), chapters });
   set({ lesson: markdownDraft(source, kept.lessonId), failure: '' });
   if (edits.length > 0 || get().isStored) storeLesson();
 }

@@ -19,19 +19,26 @@ export function verdictOf(draft: Draft, replayed: Replayed | null, lesson: Lesso
   if (failure) return { is: 'broken', text: failure };
   if (!lesson || !replayed) return { is: 'waiting', text: t`Replaying the lesson…` };
   for (const chapter of ticked) {
-    const { title, key } = chapter;
+    const { key } = chapter;
     const problem = problemOf(chapter, replayed.chapters.get(key)!.tried);
-    if (problem) return { is: 'broken', text: `${title}: ${problem}`, chapter: key };
+    if (problem) return { is: 'broken', text: `${nameOf(chapter, ticked)}: ${problem}`, chapter: key };
   }
   if (lesson.steps.length === 0) return { is: 'broken', text: lesson.about };
   const difference = replayed.difference ?? replayed.afterPause;
   if (!difference) return { is: 'same', text: sameText(replayed) };
-  const { title, key } = ticked[difference.chapter]!;
+  const { key } = ticked[difference.chapter]!;
+  const title = nameOf(ticked[difference.chapter]!, ticked);
   const reason = differenceText(difference);
   const text = replayed.difference
     ? t`The replay differs from “${title}” on. ${reason}`
     : t`The lesson ends differently if a student pauses before “${title}”. ${reason} Join this chapter to the one before it.`;
   return { is: 'differs', text, chapter: key };
+}
+
+function nameOf(chapter: DraftChapter, ticked: readonly DraftChapter[]): string {
+  const { title } = chapter;
+  const number = ticked.indexOf(chapter) + 1;
+  return ticked.some((other) => other !== chapter && other.title === title) ? t`${title} (chapter ${number})` : title;
 }
 
 function sameText({ unsteady }: Replayed): string {
