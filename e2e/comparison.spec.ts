@@ -100,24 +100,27 @@ test('a link and a picture of a comparison have both sides', async ({ swarm, bro
 
 test('differences are marked in every view, on both sides @long', async ({ swarm }) => {
   const { page } = swarm;
-  const hostMode = '--publish-rm 80 --publish-add mode=host,published=80,target=80';
-  await compareWithChange(swarm, `docker service update --replicas 3 ${hostMode} web`);
+  // Two updates, because the routing mesh holds the port for as long as a task of the old version runs.
+  const update = 'docker service update --update-parallelism 0 web';
+  const hostMode = `${update} --publish-add mode=host,published=80,target=80`;
+  await compareWithChange(swarm, `${update} --replicas 3 --publish-rm 80 && ${hostMode}`);
   const frame = await otherSide(swarm);
   // Ingress opens the port and has a load balancer on all five nodes. Host mode opens it only on the three with a task.
   await swarm.view('Network').click();
   await expect(line(swarm, 'Port 80')).toHaveText(['open on every node', /^node\d, node\d, node\d \(host mode\)$/]);
-  await expect.poll(() => marks(page)).toBe(10);
-  await expect.poll(() => marks(frame)).toBe(3);
+  // Every task is marked too, since the updates have moved or removed each.
+  await expect.poll(() => marks(page)).toBe(5 + 5 + 6);
+  await expect.poll(() => marks(frame)).toBe(3 + 3);
 
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
   await swarm.advance(45);
   const [left] = await both(swarm);
   expect(left.quorum!.leader).not.toBe('node1');
-  // The old and the new leader are marked, and the entries that only the left side has.
+  // The old and the new leader are marked, and the entries that only the right side has.
   await swarm.view('Raft').click();
-  await page.getByRole('tab', { name: 'Replicated log' }).click();
-  await expect.poll(() => marks(page)).toBe(3);
-  await expect.poll(() => marks(frame)).toBe(2);
+  for (const side of [page, frame]) await side.getByRole('tab', { name: 'Replicated log' }).click();
+  await expect.poll(() => marks(page)).toBe(2);
+  await expect.poll(() => marks(frame)).toBe(3);
   await swarm.view('Scheduler').click();
   await expect.poll(() => marks(page)).toBeGreaterThan(0);
   await expect.poll(() => marks(frame)).toBeGreaterThan(0);
