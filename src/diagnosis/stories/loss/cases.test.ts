@@ -266,7 +266,7 @@ testSentences([
       'wait 50',
     ],
     phase: { placements: [{ task: expect.stringMatching(/^slow\./) }] },
-    says: /^The scheduler places .* New tasks wait for the restart delay/,
+    says: /^slow\.\d waits for the restart delay\. .* only after 60 s \(--restart-delay 1m\)/,
   },
   ...['!power-off node5', docker('node update --availability drain node5')].map((loss) => ({
     name: `a slot that needs many attempts is not left out of the recap after ${loss}`,
