@@ -199,6 +199,8 @@ export type RequestEnd =
   | { is: 'refused'; refusal: ContainerRefusal }
   | ({ is: 'unpublished'; node: string } & FindingFigures['port-not-published'])
   | { is: 'no-task'; service: string }
+  /** The service had no task then, and the one that runs now is the next attempt of a loop. */
+  | { is: 'between-attempts'; service: string }
   | { is: 'dropped'; node: string; reason: DropReason | CallFailure; detail: DropDetail | null };
 
 /** The reason why a command hangs. `cut-off`: there is a leader, but not on this manager's side of a partition. */
@@ -437,6 +439,8 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
     isPassedOn?: true;
     /** Tasks run, but all were started before the port was published. */
     hasOnlyOldTasks?: true;
+    /** The target had no task then, and the one that runs now is the next attempt of a loop. */
+    hasNewAttempt?: true;
     /** Unwanted tasks of the target may still run on nodes that do not answer. */
     hasStaleTasks?: true;
   };

@@ -4,6 +4,7 @@
  */
 
 import type { FailureRun } from '../../protocol/connection-view.ts';
+import type { Micros } from '../../protocol/events.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
 import type { ContainerView, ServiceView } from '../../protocol/snapshot.ts';
 import { FAILURE_COUNTS_FOR, targetServiceOf } from '../assessment/requests.ts';
@@ -176,10 +177,24 @@ const WITHOUT_TASKS: readonly FindingCode[] = [
   'service-finished',
 ];
 
+/** Returns true if the task ran at that time, and had done so for long enough to be known to the load balancers. */
+const wasServing = ({ running, stopped, exited }: TaskRecord, at: Micros): boolean =>
+  running !== null && running.at + GOSSIP_DELAY <= at && (earliest([stopped, exited])?.at ?? at) >= at;
+
+/**
+ * Returns true if a lack of tasks explains a request that failed at `at`, and is not over. A loop's next attempt does
+ * not end it, or the explanation would come and go with every restart.
+ */
+export function lacksTasks(service: ServiceView, at: Micros, situation: Situation): boolean {
+  if (situation.runningCount(service) <= 0) return true;
+  const isLooping = situation.failuresOf(service).some(({ isRepeating }) => isRepeating);
+  return isLooping && !situation.taskRecordsOf(service.id).some((task) => wasServing(task, at));
+}
+
 /** Returns why a node has not opened the service's published port. */
 function closedPortCause(service: ServiceView, call: FailedCall, situation: Situation, found: FindingSet): Cause {
   const { run, port } = call;
-  if (situation.runningCount(service) <= 0)
+  if (lacksTasks(service, run.at, situation))
     return (
       found.get(service.id, ...WITHOUT_TASKS, 'crash-loop', 'unhealthy') ??
       shortageAfterLoss(service, situation, found) ??
@@ -196,7 +211,7 @@ function closedPortCause(service: ServiceView, call: FailedCall, situation: Situ
 
 /** Returns the cause that lies in the state of the service's tasks, or in a frozen node's knowledge of them. */
 function taskCause(service: ServiceView, run: FailureRun, situation: Situation, found: FindingSet): Cause {
-  const hasNoRunningTask = situation.runningCount(service) <= 0;
+  const hasNoRunningTask = lacksTasks(service, run.at, situation);
   // A name resolves as long as one task runs.
   const isUnlearnedName = (run.drop ?? run.reason) === 'name not found' && !hasNoRunningTask;
   const entry = situation.machineNamed(run.via);
@@ -322,10 +337,8 @@ function blockedGossip({ run, caller, target }: FailedCall, situation: Situation
   if (!lacksTaskKnowledge(run) || !shareNetwork(caller, target) || !target || situation.countsOf(target).believed === 0)
     return undefined;
   // Between two tasks there was nothing to know.
-  const wasServing = ({ running, stopped, exited }: TaskRecord): boolean =>
-    running !== null && running.at + GOSSIP_DELAY <= run.at && (earliest([stopped, exited])?.at ?? run.at) >= run.at;
   const records = situation.slotsOf(target.id);
-  if (records.length > 0 && !records.flat().some(wasServing)) return undefined;
+  if (records.length > 0 && !records.flat().some((task) => wasServing(task, run.at))) return undefined;
   // Only the node that lacks the news, and one that has to send it, matter.
   const hosts = (node: string, service: ServiceView): boolean =>
     tasks.runningOn(machineNamed(node)?.nodeId ?? '').some(({ serviceId }) => serviceId === service.id);

@@ -1,6 +1,7 @@
 /** Classifies why the user's request failed, such as an unknown name or an unpublished port, for `request-failed`. */
 
 import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
+import type { Micros } from '../../protocol/events.ts';
 import type { RequestEnd } from '../../protocol/finding.ts';
 import type { EndpointView, FailedRequest } from '../../protocol/network-view.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';
@@ -8,6 +9,7 @@ import { withoutIds } from '../../protocol/task-slot.ts';
 import { isNamed } from '../assessment/requests.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { mostRelevantLine } from '../facts/situation/slot-failures.ts';
+import { lacksTasks } from './failure-causes.ts';
 
 export function requestEndOf(request: FailedRequest, situation: Situation): RequestEnd {
   const { result, server, target, caller, refusal, drop } = request;
@@ -27,8 +29,12 @@ export function requestEndOf(request: FailedRequest, situation: Situation): Requ
   );
 }
 
+/** Explains a failure at a service that has a running task by now. Returns null unless that is a loop's next attempt. */
+const betweenAttempts = (service: ServiceView, at: Micros, situation: Situation): RequestEnd | null =>
+  lacksTasks(service, at, situation) ? { is: 'between-attempts', service: service.name } : null;
+
 /** Explains a failed DNS lookup. Returns null if the name should have resolved. */
-function unresolved({ target, caller }: FailedRequest, situation: Situation): RequestEnd | null {
+function unresolved({ target, caller, at }: FailedRequest, situation: Situation): RequestEnd | null {
   const { services, machines, networks = [], network } = situation.snapshot;
   // `caller` is the calling container, and null for a client outside any container.
   const name = target.host.replace(/^tasks\./, '');
@@ -46,14 +52,16 @@ function unresolved({ target, caller }: FailedRequest, situation: Situation): Re
   }
   if (!caller) return { is: 'name-outside', service: name };
   if (service && isShared(service))
-    return situation.runningCount(service) > 0 ? null : { is: 'name-without-tasks', service: name };
+    return situation.runningCount(service) > 0
+      ? betweenAttempts(service, at, situation)
+      : { is: 'name-without-tasks', service: name };
   if (!service && caller.networks.join() === 'bridge') return { is: 'default-bridge' };
   const sharesNetwork = container?.interfaces.some(({ networkName }) => caller.networks.includes(networkName));
   return sharesNetwork ? null : { is: 'name-apart', service: name };
 }
 
 /** Explains a request to a port that is not published. Returns null for other failures, or if it should be open. */
-function closedPort({ target: { port, protocol }, drop }: FailedRequest, situation: Situation): RequestEnd | null {
+function closedPort({ target: { port, protocol }, drop, at }: FailedRequest, situation: Situation): RequestEnd | null {
   const { services, network } = situation.snapshot;
   // Without a manager, the services are unknown.
   if (drop?.reason !== 'port not published' || drop.detail || (!situation.hasLeader && situation.reach.total > 0))
@@ -64,7 +72,10 @@ function closedPort({ target: { port, protocol }, drop }: FailedRequest, situati
       .map((one) => ({ ...one, service })),
   );
   const owner = mesh.find(({ published }) => published === port)?.service;
-  if (owner) return situation.runningCount(owner) > 0 ? null : { is: 'no-task', service: owner.name };
+  if (owner)
+    return situation.runningCount(owner) > 0
+      ? betweenAttempts(owner, at, situation)
+      : { is: 'no-task', service: owner.name };
   const holds = ({ ports }: EndpointView): boolean =>
     ports.some(({ published, mode }) => published === port && mode === 'host');
   const holders = network?.endpoints.filter(holds) ?? [];

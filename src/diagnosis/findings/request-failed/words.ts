@@ -78,6 +78,8 @@ function endText(end: RequestEnd): string {
     }
     case 'no-task':
       return t`${service} has no running task that could answer.`;
+    case 'between-attempts':
+      return t`${service} had no running task that could answer.`;
     case 'dropped': {
       const [node, result] = [end.node, dropReasonText(end.reason)];
       if (end.detail) return dropDetailText(end.detail);

@@ -400,4 +400,15 @@ testSentences([
     ],
     says: /listens on port 6379\. Call the port on which the program listens/,
   },
+  {
+    name: 'the next attempt of a crash loop runs',
+    moves: [
+      docker(`service create -d --name loop -p 81:80 --restart-delay 8s alpine sh -c 'sleep 4; exit 1'`),
+      'wait 33',
+      'node1: for i in 1 2 3; do curl -s -m 1 node2:81; done; true',
+      'wait 8',
+    ],
+    finding: { code: 'request-failed', figures: { end: { is: 'between-attempts', service: 'loop' } } },
+    says: /to loop on port 81 fail\. loop had no running task that could answer/,
+  },
 ]);

@@ -19,6 +19,7 @@ import {
   GOSSIP_DELAY,
   isRefusedByProgram,
   isServerSilent,
+  lacksTasks,
   shareNetwork,
 } from '../failure-causes.ts';
 import { type FindingEntry, type FindingSet, type Rule, serviceSubject } from '../rule.ts';
@@ -94,7 +95,7 @@ function targetFigures(
   found: FindingSet,
 ): Partial<Figures> {
   const caller = situation.serviceWithId(from?.id);
-  const isRunning = situation.runningCount(service) > 0;
+  const isRunning = !lacksTasks(service, run.at, situation);
   // If a name should resolve and does not, the caller's node has not yet learned of the tasks by gossip.
   const isUnlearned =
     run.reason === 'name not found' &&
@@ -108,6 +109,7 @@ function targetFigures(
     ...(run.refusal && isNamed(service, target.host) && (isPublished ? { isByName: true } : { isUnpublished: true })),
     ...(situation.servicesWithStaleCount.has(service.id) && { hasStaleTasks: true }),
     ...(run.drop === 'port not published' && isRunning && { hasOnlyOldTasks: true }),
+    ...(!isRunning && situation.runningCount(service) > 0 && { hasNewAttempt: true }),
   };
 }
 

@@ -83,7 +83,7 @@ function failureRemedy(
 
 /** Returns the sentence on why requests fail: from `cause`, the finding behind them, or else from the drop itself. */
 function failureCause(figures: FindingFigures['requests-failing'], cause: Finding | undefined): string {
-  const { reason, detail, refusal, isUnlearned, isRemoved, hasOnlyOldTasks } = figures;
+  const { reason, detail, refusal, isUnlearned, isRemoved, hasOnlyOldTasks, hasNewAttempt } = figures;
   if (isRemoved && !cause) return t`A service of that name has been removed.`;
   if (refusal) return refusalText(refusal);
   const result = dropReasonText(reason);
@@ -109,6 +109,7 @@ function failureCause(figures: FindingFigures['requests-failing'], cause: Findin
   if (cause.subject.kind !== 'service') return seen;
   if (cause.code === 'task-paused') return t`A task of ${service} is paused, and does not answer.`;
   if (cause.code === 'scaled-to-zero') return t`${service} is scaled to 0 replicas.`;
+  if (hasNewAttempt) return t`${service} had no running task that could answer.`;
   if (hasOnlyOldTasks)
     return t`All running tasks of ${service} were started before that port was published, so no node accepts it.`;
   if (reason === 'port not published' || cause.code === 'no-eligible-node' || cause.code === 'service-finished')
