@@ -14,6 +14,7 @@ test.each([
   [{ lesson: 'raft' }, { activity: { kind: 'lesson', lesson: 'raft' } }],
   [{ lesson: 'raft', assigned: { assignment: 'a' } }, { activity: { kind: 'homework', assignment: 'a' } }],
   [{ lesson: 'raft', record: { activity: { kind: 'free' } } }, { activity: { kind: 'free' } }],
+  [{ lesson: 'raft', record: null }, { activity: { kind: 'lesson', lesson: 'raft' } }],
   [{}, undefined],
 ])('the view %j has the record %j', (view, record) => expect(migrateView(view).record).toEqual(record));
 

@@ -7,7 +7,7 @@ export function migrateView(saved: unknown): SavedView {
   const { history, ...view }: SavedView = fieldsOf(saved);
   const { assignment, student } = fieldsOf(view.assigned);
   // Earlier releases saved no record of the activity, but only the fields of a lesson.
-  if (view.record === undefined) {
+  if (!view.record) {
     if (typeof assignment === 'string') view.record = { activity: { kind: 'homework', assignment } };
     else if (typeof view.lesson === 'string') view.record = { activity: { kind: 'lesson', lesson: view.lesson } };
   }
