@@ -74,6 +74,6 @@ testSentences([
     name: 'a leader that is cut off is asked to scale just before another is elected',
     moves: ['!partition node1 node4', 'wait 8', 'node1: timeout 1 docker service scale -d web=10 || true', 'wait 10'],
     says: /cut off/,
-    never: /10 replicas/,
+    never: /was scaled|is being scaled/,
   },
 ]);
