@@ -61,6 +61,7 @@ test('the text size is remembered, for the desk and the projector separately @lo
   await expect(rows).toHaveCSS('font-size', '18px');
   await swarm.more('Terminal text size');
   await page.getByRole('slider', { name: 'Terminal text size' }).press('ArrowRight');
+  await expect(rows).toHaveCSS('font-size', '23px');
   await page.reload();
   await expect(rows).toHaveCSS('font-size', '23px');
   await page.getByRole('button', { name: 'Exit presentation mode' }).click();
