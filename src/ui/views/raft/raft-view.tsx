@@ -108,6 +108,7 @@ function RunningView({ managers, now, width, height }: PanelProps & Size): JSX.E
       {!showsBoth && <DetailTabs />}
       {(showsBoth || tab === 'messages') && (
         <Button
+          data-on-demand
           variant="quiet"
           size="small"
           icon={FoldVertical}
