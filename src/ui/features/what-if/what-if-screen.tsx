@@ -1,7 +1,7 @@
 /** The What if screen. It covers the page, whose cluster is paused meanwhile and stays as it is. */
 
 import { t } from '@lingui/core/macro';
-import { type CSSProperties, type JSX, type KeyboardEvent, useEffect } from 'react';
+import { type CSSProperties, type JSX, useEffect } from 'react';
 import { readyQuestions } from '../../../content/scenarios/ready-questions.ts';
 import { type Inquiry, MANAGERS_TABLE, type Repeatable, type Subject, TABLE_ID } from '../../../protocol/what-if.ts';
 import { isSolvingExercise } from '../../actions/can-ask-what-if.ts';
@@ -33,17 +33,17 @@ export default function WhatIfScreen(): JSX.Element {
   const inquiry = useInquiry((state) => state.inquiry);
   const isSimulated = useCapability('virtualTime');
   useEffect(() => (isSimulated ? pauseMeanwhile() : undefined), [isSimulated]);
+  // On the window, because nothing has the focus for a moment when a page of the screen replaces another.
+  useEffect(() => {
+    addEventListener('keydown', leaveByClicker, true);
+    return () => removeEventListener('keydown', leaveByClicker, true);
+  }, []);
   const [area, { width, height }] = useElementSize<HTMLDivElement>();
   const fit = Math.max(1, Math.min(width / ROOM.width, height / ROOM.height));
   const { subject } = inquiry;
   const back = inquiry.dots ? () => changeInquiry({ ...inquiry, dots: undefined }) : closeDialog;
   return (
-    <Modal
-      aria-label={t`What if…`}
-      onClose={back}
-      onKeyDown={leaveByClicker}
-      className="h-dvh max-h-none w-dvw max-w-none bg-stage p-0 text-t1"
-    >
+    <Modal aria-label={t`What if…`} onClose={back} className="h-dvh max-h-none w-dvw max-w-none bg-stage p-0 text-t1">
       <div ref={area} aria-hidden="true" className="pointer-events-none absolute inset-0" />
       <div
         data-pictured
@@ -68,7 +68,7 @@ export default function WhatIfScreen(): JSX.Element {
 
 /** In a talk, the clicker goes on with the scene. */
 function leaveByClicker(event: KeyboardEvent): void {
-  const isOnHeadline = (event.target as Element).matches('[data-begin-here], dialog');
+  const isOnHeadline = (event.target as Element).matches('[data-begin-here], dialog, body');
   const keys = isOnHeadline ? ['PageDown', 'PageUp', ' ', 'ArrowRight', 'ArrowLeft'] : ['PageDown', 'PageUp'];
   if (!isPresenting() || !keys.includes(event.key)) return;
   event.preventDefault();
