@@ -49,7 +49,8 @@ async function expectReadable(swarm: SwarmPage, presenter: PresenterBar, talk: T
   await expect
     .poll(() => smallestType(terminalRows), where)
     .toBeGreaterThanOrEqual(LEAST_TYPE[hasTable ? 'table' : 'command']);
-  await expect.poll(() => presenter.shownControls(), where).toEqual([]);
+  const offered = predict?.experiment && position.phase === 'after' ? ['Try it on many copies'] : [];
+  await expect.poll(() => presenter.shownControls(), where).toEqual(offered);
   await expect(swarm.page.locator('[data-caption]'), where).toBeHidden();
   if (stop.kind === 'scene') {
     const [stage, terminal] = [swarm.stage, swarm.page.getByRole('region', { name: 'Terminals' })];

@@ -74,7 +74,7 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
         <FittedText>
           <AnsweredQuestion predict={predict} />
         </FittedText>
-        <ExperimentButton predict={predict} isMain className="self-center px-5" />
+        <ExperimentButton predict={predict} isMain className="self-center pr-5" />
       </div>
     );
   };
