@@ -312,10 +312,10 @@ function serviceOffers(service: ServiceSettings, { run, nodes, targets }: Circum
             {
               value: otherMode,
               label: otherMode,
+              // In one update, the old tasks would still hold the port that the first new one needs.
               lines: [
-                set(
-                  `--publish-rm mode=${port.mode},target=${port.target} --publish-add mode=${otherMode},published=${port.published},target=${port.target}`,
-                ),
+                set(`--publish-rm mode=${port.mode},target=${port.target}`),
+                set(`--publish-add mode=${otherMode},published=${port.published},target=${port.target}`),
               ],
             },
           ]
