@@ -65,7 +65,8 @@ export function afterRedo(log: ActionLog): ActionLog {
   return logged ? { ...rest, done: [...done, logged], voided: voided.slice(0, -1) } : rest;
 }
 
-/** Returns the log of a branch that forks at this position. */
-export function actionsUpTo(log: ActionLog, { inputs }: Position): ActionLog {
+/** Returns the log of a branch that forks at this position. An action of which it has only the notes has not begun. */
+export function actionsUpTo(log: ActionLog, recorded: readonly RecordedInput[], fork: Position): ActionLog {
+  const inputs = recorded.findLastIndex(({ kind }, index) => index < fork.inputs && kind !== 'note') + 1;
   return { ...log, done: log.done.filter(({ position }) => position.inputs < inputs), undone: [] };
 }

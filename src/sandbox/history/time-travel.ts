@@ -372,6 +372,6 @@ function continuation(
     outages: parent.outages.until(position.at),
     beatLog: parent.beatLog.continuedIn(world),
     resumedAfter: world.lastEventId,
-    actions: actionsUpTo(parent.actions, position),
+    actions: actionsUpTo(parent.actions, parent.recording.inputs, position),
   };
 }
