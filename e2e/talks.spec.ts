@@ -155,6 +155,7 @@ test('a command typed at a slide shows the cluster, and Page Down returns to the
   const presenter = new PresenterBar(page);
   await swarm.openRunning('./?talk=class-45');
   await presenter.expectAt(1);
+  await expect(page.locator('[data-projected] .xterm')).toBeAttached();
   await page.keyboard.type('docker service ls\n');
   await presenter.expectOutput(/replicated\s+6\/6/);
   await expect(swarm.card('node5')).toBeInViewport();
