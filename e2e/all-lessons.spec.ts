@@ -1,8 +1,11 @@
-/** Takes every lesson of the course in the page, pressing each control with the keyboard. */
+/**
+ * Takes lessons in the page, pressing each control with the keyboard: those of Essentials, and each further one that
+ * uses a part of the page first. `src/testing/lessons/right-path.test.ts` solves every lesson on the page's stores.
+ */
 import { expect } from '@playwright/test';
-import { correctAnswers, type Step, solutionOf } from '../src/course/format/lesson.ts';
+import { correctAnswers, type Lesson, type Step, solutionOf } from '../src/course/format/lesson.ts';
 import { scoreOf } from '../src/course/grading/score.ts';
-import { paths } from '../src/course/outline.ts';
+import { isEssential, paths } from '../src/course/outline.ts';
 import type { Snapshot } from '../src/protocol/snapshot.ts';
 import { courseLessons } from '../src/testing/lessons/course-files.ts';
 import { LessonColumn } from './support/lesson-column.ts';
@@ -46,10 +49,32 @@ async function takeStep(swarm: SwarmPage, column: LessonColumn, step: Step, isSc
   await column.next.press('Enter');
 }
 
+/** Names what a lesson asks of the page. A drawing or a panel counts once for each view. */
+function partsOf(lesson: Lesson): string[] {
+  let view = lesson.view ?? 'cluster';
+  return lesson.steps.flatMap((step) => {
+    view = step.view ?? view;
+    const inView = ['view', ...Object.keys(step.draw ?? {}), ...(step.panels ?? [])];
+    return [
+      ...inView.map((part) => `${view} ${part}`),
+      ...Object.entries(step).flatMap(([key, value]) => (value ? `step ${key}` : [])),
+      ...(step.blocks ?? []).map((block) => `block ${block.kind === 'figure' ? block.name : block.kind}`),
+      ...solutionOf(step).map(({ kind }) => `move ${kind}`),
+      `time ${step.time}`,
+      `${step.kind} ${lesson.pass === undefined ? 'practised' : 'scored'}`,
+    ];
+  });
+}
+
 const lessons = courseLessons();
+const taken = lessons.filter(({ id }) => isEssential(id));
+for (const lesson of lessons) {
+  const used = new Set(taken.flatMap(partsOf));
+  if (partsOf(lesson).some((part) => !used.has(part))) taken.push(lesson);
+}
 const orders = paths.map(({ chapters }) => chapters.flatMap((chapter) => chapter.lessons));
 
-for (const lesson of lessons) {
+for (const lesson of taken) {
   test(`the lesson ${lesson.id} can be finished @long`, async ({ swarm }) => {
     test.slow();
     const column = new LessonColumn(swarm);
