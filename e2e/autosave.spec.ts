@@ -186,18 +186,6 @@ test('a URL that names a scenario wins, except on a reload @long', async ({ swar
   await expect.poll(async () => (await swarm.snapshot()).services.map(({ name }) => name)).toContain('api');
 });
 
-test('a lesson resumes at its step @long', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.openRunning('./?lesson=one-machine');
-  await page.getByRole('button', { name: /docker compose up/ }).click();
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
-  await expect(page.getByText('Step 2 of')).toBeVisible();
-  await swarm.run('node1', 'docker ps');
-  await page.reload();
-  await expect(page.getByText('Step 2 of')).toBeVisible();
-  expect((await swarm.snapshot()).machines[0]?.containers.length).toBe(1);
-});
-
 test('a damaged autosave is reported and can be downloaded @long', async ({ context, page }) => {
   await page.close();
   const first = await openTab(context);

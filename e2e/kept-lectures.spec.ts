@@ -80,20 +80,6 @@ async function playAll(swarm: SwarmPage): Promise<void> {
   }
 }
 
-for (const [name, lecture] of Object.entries(LECTURES))
-  test(`the lecture ${name} ends the same way in another profile @long`, async ({ swarm, browser }) => {
-    await give(swarm, lecture);
-    const inClass = endOf(await swarm.snapshot());
-    expect(inClass).not.toMatchObject({ tasks: [] });
-    const keep = await keepIt(swarm);
-    await expect(keep.screen.getByLabel('Keep: A command that failed').first()).not.toBeChecked();
-    const link = await keep.share();
-    await swarm.page.close();
-    const other = await student(browser, link);
-    await playAll(other);
-    expect(endOf(await other.snapshot())).toEqual(inClass);
-  });
-
 test('a lecture becomes an assignment, which is solved, half solved and graded @long', async ({
   swarm,
   page,

@@ -133,7 +133,11 @@ const openers = {
 const isShort = (sample) =>
   sample.kind === 'storage' || sample.shown?.says || sample === savedSamples.find(({ kind }) => kind === sample.kind);
 
-for (const sample of savedSamples) {
+/** What the unit tests do not check: lessons, bookmarks, branches, and the steps that follow the opening. */
+const needsPage = ({ kind, facts, afterwards }) =>
+  kind === 'lesson' || facts.bookmarks.length > 0 || facts.branches > 1 || facts.branchEnds || afterwards;
+
+for (const sample of savedSamples.filter((one) => isShort(one) || needsPage(one))) {
   test(`${sample.fixture} opens at the state that was saved${isShort(sample) ? '' : ' @long'}`, async ({
     swarm,
     page,
