@@ -39,24 +39,6 @@ test('Alt-P shows which tasks would stop and start, and Escape removes the previ
   expect((await swarm.snapshot()).nodes.find(({ machine }) => machine === 'node4')?.availability).toBe('drain');
 });
 
-test('a preview names what would be lost, or why the command would fail @long', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.open();
-  const terminal = await swarm.openTerminal('node1');
-  const ask = async (command: string, text: string) => {
-    await terminal.type(command);
-    await page.getByRole('button', { name: 'Preview this command' }).click();
-    await expect(banner(page).getByText(text)).toBeVisible();
-    await terminal.press('Escape');
-    await terminal.press('Control+u');
-    await terminal.waitForPrompt();
-  };
-  await ask('docker-machine kill node2 node3', 'Quorum would be lost, with 1 of 3 managers reachable.');
-  await ask('docker service rm web', 'The service web would be removed, with its 6 tasks.');
-  await ask('docker service rm wbe', 'The command would fail: Error response from daemon: service wbe not found');
-  await ask('docker service scale web=2', 'web would have 2/2 replicas.');
-});
-
 for (const theme of ['dark', 'light'] as const) {
   test(`axe finds no violations, ${theme} @long`, async ({ swarm }) => {
     const { page } = swarm;

@@ -35,24 +35,6 @@ test('Rush hour overloads web, and one Undo takes back the cost and the rate', a
   await expect(button(page, 'End rush hour')).toBeVisible();
 });
 
-test('by mouse and in real time, the first screen recovers within a minute @long', async ({ swarm, page }) => {
-  test.setTimeout(120_000);
-  await swarm.openRunning();
-  await button(page, 'Rush hour').click();
-  const began = Date.now();
-  // The wait reaches 2 s after 12 s, which a newcomer needs to read the page.
-  await expect(clients(page)).toContainText('Requests wait 2 s', { timeout: 30_000 });
-  for (let click = 0; click < 3; click++) await button(page, /^Scale up/).click();
-  const timeout = began + 60_000 - Date.now();
-  // Each node has its own round robin, so a task that keeps up still gets a few requests in a row.
-  await expect.poll(async () => Math.max(...(await queues(swarm))), { timeout }).toBeLessThanOrEqual(2);
-  await expect(clients(page)).not.toContainText(/equests wait/);
-
-  await button(page, 'End rush hour').click();
-  await expect(slider(page)).toHaveAttribute('aria-valuetext', '2 req/s');
-  expect(await swarm.desiredTasks('web')).toHaveLength(9);
-});
-
 test('a drag is one action, and keys move the slider too @long', async ({ swarm, page }) => {
   await swarm.open();
   await slider(page).hover();

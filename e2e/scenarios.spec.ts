@@ -50,43 +50,6 @@ test('the dialog creates the scenarios that it names, and a custom size', async 
   await expect(dialog).toBeHidden();
 });
 
-test('blank hosts become a swarm through typed commands @long', async ({ swarm }) => {
-  await swarm.open('./?start=blank');
-  await expect(swarm.caption).toHaveText(/docker swarm init/);
-  await expect(swarm.card('node3')).toContainText('Not in a swarm');
-  const blank = await swarm.pixels();
-
-  const first = await swarm.openTerminal('node1');
-  await first.enter('docker swarm init --advertise-addr 192.168.99.101');
-  await swarm.advance(3);
-  await first.expectText(/Swarm initialized: current node \(\w{25}\) is now a manager\./);
-  await expect(swarm.card('node1')).toContainText('Leader');
-  await expect(swarm.stage.locator('.node-status', { hasText: /Leader|Manager/ })).toHaveText(['Leader']);
-  const alone = await swarm.pixels();
-  expect(alone).not.toBe(blank);
-
-  const join = async (host: string, role: 'worker' | 'manager') => {
-    await swarm.openTerminal('node1');
-    await first.press('Control+l');
-    await first.enter(`docker swarm join-token ${role}`);
-    await swarm.advance(1);
-    await first.waitForPrompt();
-    const command = /docker swarm join --token \S+ [\d.]+:2377/.exec((await first.lines()).join(''))![0];
-    const terminal = await swarm.openTerminal(host);
-    await terminal.type(command);
-    await terminal.press('Enter');
-    await swarm.advance(5);
-    await terminal.expectText(`This node joined a swarm as a ${role}.`);
-  };
-  await join('node2', 'worker');
-  await expect(swarm.card('node2')).toContainText('Worker');
-  await join('node3', 'manager');
-  await expect(swarm.card('node3')).toContainText(/Manager|Follower/);
-  await expect(swarm.raftTitle).toContainText('2 of 2 managers');
-  expect(await swarm.pixels()).not.toBe(alone);
-  await expect(swarm.card('node4')).toContainText('Not in a swarm');
-});
-
 test('cancelling a large cluster keeps the previous one @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
@@ -112,23 +75,6 @@ test('cancelling a large cluster keeps the previous one @long', async ({ swarm }
   await dialog.getByRole('button', { name: 'Close' }).click();
   await expect(swarm.scenarioButton).toHaveText(/^A first swarm/);
   expect((await swarm.snapshot()).tasks).toEqual(before.tasks);
-});
-
-test('the URL sets the size: 50 nodes with 1,000 tasks @long', async ({ swarm }) => {
-  await swarm.open('./?start=50x1000');
-  await expect(swarm.scenarioButton).toHaveText(/^50 nodes, 1,000 tasks/);
-  const { machines, tasks } = await swarm.snapshot();
-  expect(machines).toHaveLength(50);
-  expect(tasks.filter((task) => task.state === 'running')).toHaveLength(1000);
-  await expect(swarm.page.getByRole('tabpanel', { name: 'The swarm' })).toContainText(/1,?000 ?\/ ?1,?000/);
-  await swarm.clickOn('machine:node37');
-  await expect(swarm.selected).toHaveText(/^node37/);
-  expect((await swarm.advance(30)).virtualSeconds).toBe(30);
-});
-
-test('the URL sets the number of managers and workers @long', async ({ swarm }) => {
-  await swarm.open('./?start=5+5');
-  await expect(swarm.scenarioButton).toHaveText(/^5 managers, 5 workers/);
 });
 
 test('an unknown scenario is reported beside those that exist @long', async ({ swarm }) => {

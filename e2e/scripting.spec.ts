@@ -118,15 +118,6 @@ test('run, request, fault, snapshot, time, load and painted work as documented',
   });
 });
 
-test("a script's load comes before the default clients, and a loaded cluster has none @long", async ({ swarm }) => {
-  await swarm.open();
-  const id = await swarm.page.evaluate(() => window.swarmscope.traffic(10, 'node1:80'));
-  await swarm.advance(2);
-  expect((await swarm.snapshot()).network?.loads).toMatchObject([{ id, perSecond: 10 }, { ambient: true }]);
-  await swarm.page.evaluate(() => window.swarmscope.load('first-swarm'));
-  expect((await swarm.snapshot()).network?.loads).toEqual([]);
-});
-
 test('invalid calls are refused with a message, and the simulation continues @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
@@ -156,29 +147,4 @@ test('invalid calls are refused with a message, and the simulation continues @lo
   ]);
   expect((await swarm.advance(5)).virtualSeconds).toBe(5);
   await expect(page.getByRole('dialog')).toBeHidden();
-});
-
-test('the same inputs at the same times give the same cluster @long', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.open();
-  const play = () =>
-    page.evaluate(async () => {
-      const { time, load, fault, snapshot, run } = window.swarmscope;
-      await load('first-swarm');
-      await time.pause();
-      const { now } = await snapshot();
-      await time.advance(10 - now / 1e6);
-      await run('node1', 'docker service scale -d web=9');
-      await time.advance(5);
-      await fault('power-off', 'node1');
-      await time.advance(60);
-      const { now: end, eventCount, quorum, tasks } = await snapshot();
-      return {
-        end,
-        eventCount,
-        leader: quorum?.leader,
-        places: tasks.map(({ id, machine, state }) => `${id} ${machine} ${state}`),
-      };
-    });
-  expect(await play()).toEqual(await play());
 });

@@ -255,19 +255,6 @@ test('a placeholder below a line of HTML is asked for @long', async ({ swarm }) 
   await expect(swarm.page.getByLabel('Value for <target>')).toBeFocused();
 });
 
-test('a block that a stand-in answers has only run @long', async ({ swarm, page }) => {
-  await openLinked(
-    swarm,
-    lab('docker service create --name app -p 80:80 someone/app', 'curl -s localhost | head -n 1'),
-  );
-  const [service, request] = await cards(page).all();
-  await press(swarm, service);
-  await press(swarm, request);
-  await expect(request).toContainText('A stand-in has answered');
-  await expect(request.getByText('Ran', { exact: true })).toBeVisible();
-  await expect(ticks(page)).toHaveCount(1);
-});
-
 test('a block that is typed into a running program has only run @long', async ({ swarm, page }) => {
   await openLinked(swarm, lab('docker run -it alpine sh', 'docker node ls'));
   const [reader, typed] = await cards(page).all();

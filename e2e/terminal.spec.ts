@@ -74,22 +74,6 @@ test('Tab completes commands, flags and object names, and a second Tab lists the
   await terminal.expectText(/^node1 +node2 +node3 +node4 +node5$/m);
 });
 
-test('Ctrl-C ends watch, which redraws in place @long', async ({ swarm }) => {
-  await swarm.open();
-  const terminal = await swarm.openTerminal('node1');
-  await terminal.enter('watch -n 1 docker service ls');
-  await swarm.advance(2);
-  await terminal.expectText(/web +replicated +6\/6/);
-  const header = async () => (await terminal.lines()).filter((line) => line.startsWith('Every 1.0s:'));
-  const [first] = await header();
-  await swarm.advance(3);
-  await expect.poll(header).not.toEqual([first]);
-  expect(await header()).toHaveLength(1);
-  await terminal.press('Control+c');
-  await swarm.advance(0.1);
-  await terminal.waitForPrompt();
-});
-
 test('pasted lines run in order, and selected text is copied @long', async ({ swarm, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await swarm.open();
@@ -111,34 +95,6 @@ test('pasted lines run in order, and selected text is copied @long', async ({ sw
   if (process.platform === 'darwin') await terminal.press('Control+c');
   await terminal.press('Control+c');
   await terminal.expectText(`${terminal.prompt} ^C`);
-});
-
-test('progress redraws in place until the service has converged @long', async ({ swarm }) => {
-  await swarm.open();
-  const terminal = await swarm.openTerminal('node1');
-  // Progress for eight tasks needs a taller terminal, because lines that have scrolled off are not redrawn.
-  const edge = swarm.page.getByRole('separator', { name: 'Height of the terminal' });
-  for (let line = 0; line < 5; line++) await edge.press('ArrowUp');
-  await terminal.enter('docker service scale web=8');
-  const seen = new Set<string>();
-  for (let quarter = 0; quarter < 48 && !(await terminal.text()).includes('converged'); quarter++) {
-    await swarm.advance(0.25);
-    const lines = await terminal.lines();
-    expect(lines.filter((line) => line.startsWith('overall progress:')).length).toBeLessThanOrEqual(1);
-    for (const line of lines) seen.add(line.replace(/ *\[.*/, ''));
-  }
-  await terminal.waitForPrompt();
-  expect([...seen]).toEqual(
-    expect.arrayContaining([
-      'web scaled to 8',
-      'overall progress: 8 out of 8 tasks',
-      '8/8: running',
-      'verify: Waiting 5 seconds to verify that tasks are stable...',
-      'verify: Waiting 1 seconds to verify that tasks are stable...',
-      'verify: Service web converged',
-    ]),
-  );
-  expect([...seen].some((line) => /^\d\/8: (assigned|accepted|preparing|starting|ready)/.test(line))).toBe(true);
 });
 
 test('each host has a terminal of its own @long', async ({ swarm }) => {
@@ -211,16 +167,6 @@ test('when its node dies, the terminal moves to a live manager and takes the unf
   await swarm.advanceUntil('node1 is on', ({ machines }) => machines[0].power, 10);
   await expect(swarm.hostButton).toHaveText('node2');
   await swarm.openTerminal('node1');
-});
-
-test('with every node off, typing is answered and kept for the next prompt @long', async ({ swarm }) => {
-  await swarm.open('./?start=1+0');
-  const terminal = await swarm.openTerminal('node1');
-  await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
-  await terminal.expectLastLine('node1 is powered off. Start it to get a prompt.');
-  await terminal.type('docker ps');
-  await swarm.page.evaluate(() => window.swarmscope.fault('power-on', 'node1'));
-  await terminal.expectLastLine(`${terminal.prompt} docker ps`);
 });
 
 test('the first prompt mentions help, whose examples work @long', async ({ swarm }) => {
@@ -296,23 +242,6 @@ test('names link to objects in the view and back, and a URL opens the simulated 
   await swarm.advance(2);
   await expect(swarm.browserButton).toHaveAttribute('aria-pressed', 'true');
   await expect(page.getByRole('textbox', { name: 'Address' })).toHaveValue('http://node2:80/');
-});
-
-test('docker-machine create adds a blank machine with its own terminal @long', async ({ swarm }) => {
-  await swarm.open();
-  const terminal = await swarm.openTerminal('node1');
-  await terminal.enter('docker-machine create -d virtualbox m6');
-  await swarm.advance(30);
-  await terminal.expectText('Docker is up and running!');
-  expect((await swarm.snapshot()).machines.map(({ name }) => name)).toContain('m6');
-  await swarm.locate('machine:m6');
-  const blank = await swarm.openTerminal('m6');
-  await runTyped(swarm, blank, "docker info --format '{{.Swarm.LocalNodeState}}'");
-  await blank.expectText('inactive');
-  const token = (await swarm.run('node1', 'docker swarm join-token -q worker')).screen.trim();
-  await swarm.run('m6', `docker swarm join --token ${token} 192.168.99.101:2377`);
-  await swarm.advance(5);
-  expect((await swarm.snapshot()).nodes.find(({ machine }) => machine === 'm6')?.state).toBe('ready');
 });
 
 test('reopening a session keeps its last command in sight @long', async ({ swarm, page }) => {

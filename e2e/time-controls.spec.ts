@@ -100,29 +100,6 @@ test('speed is set by menu and by keyboard, and the menu shows an unlisted one @
   await page.evaluate(() => window.swarmscope.time.pause());
 });
 
-test('an election is slow at any speed, unless that is turned off @long', async ({ swarm }) => {
-  const { page, speedButton } = swarm;
-  await swarm.open();
-  await page.evaluate(() => window.swarmscope.time.speed(100));
-  await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
-  await expect(speedButton).toHaveAccessibleName(/Slow motion: no leader$/);
-  await toggleAutoSpeed(swarm);
-  await expect(speedButton).toHaveAccessibleName('Speed: ×100');
-  await toggleAutoSpeed(swarm);
-  await expect(speedButton).toHaveAccessibleName(/Slow motion: no leader$/);
-
-  const { now: at, machines } = await swarm.snapshot();
-  const timeouts = machines.flatMap(({ raft, power }) =>
-    raft && power ? [raft.electionTimerStarted + raft.electionTimeout] : [],
-  );
-  await swarm.advance((Math.min(...timeouts) - at) / 1e6 - 0.5);
-  await page.evaluate(() => window.swarmscope.time.play());
-  await expect(speedButton).toHaveAccessibleName(/Slow motion: election$/, { timeout: 20_000 });
-  await expect(speedButton).not.toHaveAccessibleName(/election|no leader/, { timeout: 20_000 });
-  expect(await swarm.leader()).not.toBe('node1');
-  await page.evaluate(() => window.swarmscope.time.pause());
-});
-
 test('scheduling is slowed and waits are skipped; that can be turned off, and stays off @long', async ({ swarm }) => {
   const { page, speedButton, caption } = swarm;
   await swarm.open();

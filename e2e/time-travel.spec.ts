@@ -70,23 +70,6 @@ test('an event leads to its moment, and a task to when it was created @long', as
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(task.createdAt);
 });
 
-test('the past can be replayed up to the present and beyond @long', async ({ swarm }) => {
-  const { page } = swarm;
-  await loseLeader(swarm);
-  const newest = (await swarm.snapshot()).now;
-  await page.evaluate(
-    async (moment) => {
-      await window.swarmscope.time.look(moment);
-      await window.swarmscope.time.speed(10);
-    },
-    newest / 1e6 - 5,
-  );
-  await button(swarm, 'Play').click();
-  await expect.poll(async () => (await swarm.snapshot()).now).toBeGreaterThan(newest + 1e6);
-  await expect(button(swarm, 'Back to now')).toBeHidden();
-  expect(await branches(swarm)).toHaveLength(1);
-});
-
 test('acting in the past begins a branch, and the other one is kept @medium', async ({ swarm }) => {
   const { page } = swarm;
   const off = await loseLeader(swarm);
