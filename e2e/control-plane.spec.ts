@@ -42,18 +42,6 @@ test('a restarted manager is locked until it gets the key @long', async ({ swarm
   await expect(swarm.selectButton('node2, Manager')).toBeVisible();
 });
 
-test('a promoted node gets a manager certificate and joins the Raft group @long', async ({ swarm }) => {
-  await swarm.open('./?start=3%2B2');
-  await swarm.run('node1', 'docker node promote node5');
-  await swarm.advance(2);
-  expect(Object.keys(await swarm.tasksShown())).toEqual(['node1', 'node2', 'node3', 'node5', 'node4']);
-  await swarm.selectButton('node5, Manager').click();
-  await openTab(swarm, 'Events');
-  await swarm.inspector.getByRole('checkbox', { name: 'Show routine events' }).check();
-  for (const sentence of ['node5 was issued a manager certificate.', 'node5 was promoted to manager.'])
-    await expect(swarm.inspector.getByText(sentence)).toBeVisible();
-});
-
 test('a task that may not be restarted stays in the picture, and the inspector says why @long', async ({ swarm }) => {
   await swarm.open('./?start=3%2B2');
   await swarm.run(

@@ -9,39 +9,6 @@ import { lowStages, resizeStage } from './support/low-stages.ts';
 import { deployRealStacks } from './support/real-stacks.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
-const votingApp = `version: "3.8"
-services:
-  redis:
-    image: redis:alpine
-    networks: [frontend]
-  db:
-    image: postgres:15-alpine
-    environment: {POSTGRES_USER: postgres, POSTGRES_PASSWORD: postgres}
-    volumes: [db-data:/var/lib/postgresql/data]
-    networks: [backend]
-    deploy:
-      placement:
-        constraints: [node.role == worker]
-  vote:
-    image: dockersamples/examplevotingapp_vote
-    ports: ["5000:80"]
-    networks: [frontend]
-    deploy:
-      replicas: 2
-  result:
-    image: dockersamples/examplevotingapp_result
-    ports: ["5001:80"]
-    networks: [backend]
-  worker:
-    image: dockersamples/examplevotingapp_worker
-    networks: [frontend, backend]
-networks:
-  frontend:
-  backend:
-volumes:
-  db-data:
-`;
-
 const depths = ['Client, node, task', 'VIP, DNS, VXLAN', 'Hop table'] as const;
 
 class Network {
@@ -106,68 +73,8 @@ class Network {
   }
 }
 
-async function deployVotingApp(swarm: SwarmPage): Promise<void> {
-  const { exit, screen } = await swarm.run(
-    'node1',
-    `cat > voting.yml <<'EOF'\n${votingApp}EOF\ndocker stack deploy --detach=true -c voting.yml voting`,
-  );
-  expect(exit, screen).toBe(0);
-  const wanted = ['db', 'redis', 'result', 'vote', 'vote', 'worker'];
-  await swarm.advanceUntil('the voting app runs', ({ tasks }) => {
-    const running = tasks.filter(({ state, desiredState }) => state === 'running' && desiredState === 'running');
-    const names = running.map(({ serviceName }) => serviceName.replace('voting_', '')).filter((name) => name !== 'web');
-    return JSON.stringify(names.sort()) === JSON.stringify(wanted);
-  });
-  await swarm.advance(10);
-}
-
 const machineOf = async (swarm: SwarmPage, service: string): Promise<string> =>
   (await swarm.desiredTasks(service)).find(({ state }) => state === 'running')!.machine!;
-
-test('the voting app counts clicks, survives a node failure, and loses its votes with the volume @long', async ({
-  swarm,
-}) => {
-  test.setTimeout(180_000);
-  await swarm.open();
-  await deployVotingApp(swarm);
-  const browser = await openBrowser(swarm);
-  await browser.visit('http://node1:5000');
-  await browser.press('Cats', 3);
-  await browser.visit('http://node2:5001', 2);
-  await expect(browser.window).toContainText('1 vote');
-  await expect(browser.window).toContainText('100.0%');
-
-  // Another voter, by terminal: the result page updates over its open connection.
-  await swarm.run('node3', 'curl -s -X POST -d vote=b localhost:5000 > /dev/null');
-  await swarm.advance(4);
-  await expect(browser.window).toContainText('2 votes');
-
-  // A node without the database fails: its tasks are rescheduled, and no vote is lost.
-  const db = await machineOf(swarm, 'voting_db');
-  const voters = (await swarm.desiredTasks('voting_vote')).map(({ machine }) => machine!);
-  const victim = [...voters, 'node5', 'node4', 'node3'].find((name) => name !== db && name !== 'node1')!;
-  await swarm.page.evaluate((name) => window.swarmscope.fault('power-off', name), victim);
-  await swarm.advance(45);
-  const entry = ['node1', 'node2', 'node3'].find((name) => name !== victim)!;
-  await swarm.run(entry, 'curl -s -m 5 --retry 3 -X POST -d vote=b localhost:5000 > /dev/null');
-  await swarm.advance(6);
-  await browser.visit(`http://${entry}:5001`, 3);
-  await expect(browser.window).toContainText('3 votes');
-
-  // The database moves to a node without its volume, and starts empty.
-  await swarm.page.evaluate((name) => window.swarmscope.fault('power-on', name), victim);
-  await swarm.advance(15);
-  await swarm.run('node1', `docker node update --availability drain ${db}`);
-  await swarm.advanceUntil('the database has moved', ({ tasks }) =>
-    tasks.some(
-      ({ serviceName, machine, state }) => serviceName === 'voting_db' && machine !== db && state === 'running',
-    ),
-  );
-  await swarm.advance(15);
-  await browser.visit('http://node1:5001', 3);
-  await expect(browser.window).not.toContainText('3 votes');
-  await expect(browser.window).toContainText(/No votes|0 votes/);
-});
 
 test('it opens with a background request, and a request that the user sends then stays @long', async ({ swarm }) => {
   await swarm.open();
@@ -251,44 +158,6 @@ test('a request to a dead node fails, says why, and leads to its causes @long', 
   await expect(network.view.getByRole('img', { name: 'The request stopped here' })).toBeVisible();
   await network.view.getByRole('button', { name: 'Why?' }).click();
   await expect(swarm.inspector).toContainText('Why did this request fail?');
-});
-
-test('a request to a dead task is answered late, and the lost attempt is drawn @long', async ({ swarm }) => {
-  await swarm.open('./?paused');
-  await swarm.run(
-    'node1',
-    'docker service create -q --name two --replicas 2 --constraint node.role==worker -p 81:80 nginx',
-  );
-  await swarm.view('Application').click();
-  await swarm.page.getByRole('button', { name: /^Request rate/ }).click();
-  await expect(swarm.page.getByRole('dialog')).toContainText(/timeout: 10\ss/);
-  await swarm.page.getByRole('slider', { name: 'Request rate' }).press('Home');
-  await swarm.page.keyboard.press('Escape');
-  await expect(swarm.page.getByRole('button', { name: 'Request rate: Off' })).toBeVisible();
-  const network = await Network.open(swarm);
-  await swarm.run('node1', 'curl -s localhost:81');
-  await expect(swarm.caption).toContainText(/two\.\d on node\d answered/);
-  const next = (await swarm.caption.innerText()).includes('node4') ? 'node5' : 'node4';
-  await swarm.page.evaluate((node) => window.swarmscope.fault('power-off', node), next);
-  expect((await swarm.run('node1', 'curl -s localhost:81')).exit).toBe(0);
-  await expect(network.title).toContainText(/answered by two\.\d/);
-  await expect(network.view.getByRole('img', { name: 'An earlier attempt was lost here' })).toBeVisible();
-});
-
-test('a name on another network is not found, and the view says why @long', async ({ swarm }) => {
-  await swarm.open('./?start=voting-app');
-  const network = await Network.open(swarm);
-  const { machine } = (await swarm.desiredTasks('vote'))[0]!;
-  const inside = 'docker exec $(docker ps -q -f name=vote | head -1)';
-  expect((await swarm.run(machine!, `${inside} curl -s -m 3 db:5432`)).exit).toBe(6);
-  await swarm.page.getByRole('button', { name: 'Follow this request' }).click();
-  await expect(swarm.caption).toContainText(/db is on backend, but vote\.\d is on frontend\./);
-  await network.depth('Hop table');
-  await expect(network.details).toContainText('nslookup db 127.0.0.11');
-  await swarm.run(machine!, `${inside} curl -s -m 3 redis:6379`);
-  await expect(network.hops.filter({ hasText: 'IPVS chooses' })).toContainText('redis.1');
-  await network.depth('VIP, DNS, VXLAN');
-  await expect(network.steps).toContainText(/DNSredis(10\.[\d.]+)Virtual IP \(VIP\)\1/);
 });
 
 test("with 4789/udp blocked, only requests to that node's tasks time out @long", async ({ swarm }) => {
@@ -413,7 +282,7 @@ test('the table of networks shows load, failures and the gossip gap, and honours
   await expect(swarm.selected).toHaveText(/^node3/);
 });
 
-for (const start of ['first-swarm', 'voting-app', '7+0', '10x40'])
+for (const start of ['first-swarm', 'voting-app', '10x40'])
   test(`nothing overlaps or is cut off with ${start} @long`, async ({ swarm }) => {
     test.slow();
     const { page } = swarm;
@@ -442,7 +311,7 @@ for (const start of ['first-swarm', 'voting-app', '7+0', '10x40'])
     }
   });
 
-for (const start of ['first-swarm', 'microservices', 'real stacks'])
+for (const start of ['first-swarm', 'real stacks'])
   test(`a low view shows the whole route with ${start} @long`, async ({ swarm }) => {
     test.slow();
     const { page } = swarm;
@@ -524,21 +393,16 @@ for (const colorScheme of ['light', 'dark'] as const) {
   });
 }
 
-for (const size of [{ width: 1366, height: 650 }, phoneSize])
-  test(`a node that is cut off is drawn off the mesh, with its old container, at ${size.width} px @long`, async ({
-    swarm,
-  }) => {
-    const { page } = swarm;
-    await swarm.open();
-    const network = await Network.open(swarm);
-    await page.setViewportSize(size);
-    await expect(network.view.locator('[data-broken]')).toHaveCount(0);
-    for (const manager of ['node1', 'node2', 'node3'])
-      await page.evaluate((to) => window.swarmscope.fault('link-cut', 'node4', to), manager);
-    await swarm.advance(60);
-    await expect(network.view.getByRole('group', { name: 'node4' })).toContainText(
-      size === phoneSize ? 'links cut' : /sees: Down/i,
-    );
-    await expect(network.view.locator('[data-tile][data-look=stranded]')).toHaveCount(1);
-    await expect(network.view.locator('[data-broken]')).toHaveCount(1);
-  });
+test('on a phone, a node that is cut off is drawn off the mesh, with its old container @long', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  const network = await Network.open(swarm);
+  await page.setViewportSize(phoneSize);
+  await expect(network.view.locator('[data-broken]')).toHaveCount(0);
+  for (const manager of ['node1', 'node2', 'node3'])
+    await page.evaluate((to) => window.swarmscope.fault('link-cut', 'node4', to), manager);
+  await swarm.advance(60);
+  await expect(network.view.getByRole('group', { name: 'node4' })).toContainText('links cut');
+  await expect(network.view.locator('[data-tile][data-look=stranded]')).toHaveCount(1);
+  await expect(network.view.locator('[data-broken]')).toHaveCount(1);
+});

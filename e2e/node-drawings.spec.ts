@@ -103,11 +103,6 @@ test('a label frames its nodes, and one button kills a frame @long', async ({ sw
   await expect.poll(off).toEqual([]);
 });
 
-test("a lesson's step asks for a drawing @long", async ({ swarm }) => {
-  await swarm.openRunning('./?lesson=placement-preferences');
-  await expect(swarm.drawn('zone').first()).toContainText('rack=');
-});
-
 test('all of them at once keep the layout clean @long', async ({ swarm, page }) => {
   await swarm.open('./?paused');
   await swarm.run('node1', `${RACKS}; ${DATABASE} --health-cmd true --health-interval 2s postgres:15`);

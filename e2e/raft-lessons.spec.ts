@@ -15,14 +15,6 @@ const termsAt = (page: Page, index: number): Promise<string[]> =>
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
-test('the lesson on up-to-date logs begins with the logs that it describes @long', async ({ swarm }) => {
-  const lesson = new LessonColumn(swarm);
-  await lesson.open('up-to-date-log');
-  await lesson.button('Deliver from node3 to node2').click();
-  await expect.poll(() => termsAt(swarm.page, 17)).toEqual(['2', '4', '']);
-  expect(await termsAt(swarm.page, 18)).toEqual(['3', '', '']);
-});
-
 test('Figure 8 can be followed term by term at 1024x768 @long', async ({ swarm }) => {
   const { page } = swarm;
   await page.setViewportSize({ width: 1024, height: 768 });

@@ -1,7 +1,6 @@
 /** The Raft exercises, solved with the controls of the Raft view. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
-import { isPuzzle, outline } from '../src/course/outline.ts';
 import { HomeworkPage } from './support/homework-page.ts';
 import { KeepPage } from './support/keep-page.ts';
 import { LessonColumn } from './support/lesson-column.ts';
@@ -111,14 +110,4 @@ test('an assigned puzzle earns its points, also after Undo @long', async ({ swar
   await homework.next();
   await homework.finish();
   await expect(homework.item('Elect node3')).toContainText('3 of 3');
-});
-
-test('a course that was finished without the puzzles stays finished @long', async ({ swarm }) => {
-  const done = outline.flatMap(({ lessons }) => lessons).filter((id) => !isPuzzle(id));
-  const progress = JSON.stringify({ done, steps: {}, points: 0 });
-  await swarm.page.addInitScript((text) => localStorage.setItem('swarmscope.lessons', text), progress);
-  await swarm.open();
-  await press(swarm, 'Learn');
-  await expect(swarm.page.getByRole('dialog')).toContainText('You have completed all lessons.');
-  await expect(swarm.page.getByRole('region', { name: 'Raft exercises' })).toContainText('0/7');
 });

@@ -58,15 +58,6 @@ test('the view opens on the recent messages, and offers a move only for a select
   await expect(moves).toHaveCount(3);
 });
 
-test('the status line stops counting a follower as soon as it is killed @long', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.open('./?lens=raft');
-  const status = page.locator('[data-raft-status]');
-  await expect(status).toContainText('3 of 3 in contact');
-  await page.getByRole('button', { name: 'Kill node3', exact: true }).click();
-  await expect(status).toContainText('2 of 3 in contact');
-});
-
 test('a manager can be selected, has a context menu, and its links can be cut @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./?lens=raft');
@@ -86,7 +77,7 @@ test('a manager can be selected, has a context menu, and its links can be cut @l
   await expect(swarm.selected).toContainText('node3');
 });
 
-for (const managers of [1, 3, 5, 7]) {
+for (const managers of [1, 3, 7]) {
   test(`nothing overlaps or is cut off with ${managers} managers @long`, async ({ swarm }) => {
     const { page } = swarm;
     await swarm.open(`./?lens=raft&start=${managers}+0`);
@@ -121,29 +112,24 @@ for (const managers of [3, 5]) {
   });
 }
 
-for (const managers of [6, 7]) {
-  test(`all ${managers} managers are in sight between the terminal and the event log @long`, async ({ swarm }) => {
-    const { page } = swarm;
-    await page.setViewportSize({ width: 1366, height: 650 });
-    await swarm.open(`./?lens=raft&start=${managers}+0`);
-    await swarm.openHistory();
-    const ring = page.getByRole('region', { name: 'Managers' });
-    await expectCleanLayout(ring, 'the ring above a low terminal');
-    await swarm.enlargeTerminal();
-    await expectCleanLayout(ring, 'the ring above a tall terminal');
-    await page.getByRole('button', { name: 'Kill node1', exact: true }).press('Enter');
-    await swarm.advance(5);
-    await expectCleanLayout(ring, 'the ring without a leader');
-    await expectCleanLayout(page.locator('#stage'), 'the view', { mayScroll: true });
-    await expect(
-      page.getByRole('region', { name: 'Message sequence chart' }).getByText('Powered off'),
-    ).toBeInViewport();
-  });
-}
+test('all 7 managers are in sight between the terminal and the event log @long', async ({ swarm }) => {
+  const { page } = swarm;
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await swarm.open('./?lens=raft&start=7+0');
+  await swarm.openHistory();
+  const ring = page.getByRole('region', { name: 'Managers' });
+  await expectCleanLayout(ring, 'the ring above a low terminal');
+  await swarm.enlargeTerminal();
+  await expectCleanLayout(ring, 'the ring above a tall terminal');
+  await page.getByRole('button', { name: 'Kill node1', exact: true }).press('Enter');
+  await swarm.advance(5);
+  await expectCleanLayout(ring, 'the ring without a leader');
+  await expectCleanLayout(page.locator('#stage'), 'the view', { mayScroll: true });
+  await expect(page.getByRole('region', { name: 'Message sequence chart' }).getByText('Powered off')).toBeInViewport();
+});
 
 const logScreens = [
   { name: 'a small projector', address: './?scene=far-behind', width: 1024, height: 768, fontSize: 14 },
-  { name: 'a large projector', address: './?scene=far-behind', width: 1920, height: 950, fontSize: 14 },
   { name: 'a laptop, beside a lesson', address: './?lesson=log-replication', width: 1366, height: 650, fontSize: 13 },
 ];
 

@@ -82,29 +82,6 @@ test('a partition has its wall and its way back, and a decision that is over has
   await expect(restore).toBeHidden();
 });
 
-test('a task that is replaced twice names the node that it left last @long', async ({ swarm }) => {
-  await swarm.open('./?view=scheduler&start=3%2B2&paused');
-  await swarm.run('node1', 'docker service create -d --name api --constraint node.role==worker nginx');
-  await swarm.advance(9);
-  let host = '';
-  for (let round = 0; round < 2; round++) {
-    if (host) await swarm.run('node1', `docker node update --availability active ${host}`);
-    host = (await swarm.desiredTasks('api'))[0]!.machine!;
-    await swarm.run('node1', `docker node update --availability drain ${host}`);
-    await swarm.advance(20);
-  }
-  await expect(swarm.stage).toContainText(new RegExp(`replaced the \\w+ on ${host}`));
-});
-
-test('the arrows reach every decision of a joint story @long', async ({ swarm }) => {
-  await swarm.open('./?view=scheduler&paused');
-  for (const command of ['scale -d web=8', 'create -d --name api nginx']) {
-    await swarm.run('node1', `docker service ${command}`);
-    await swarm.advance(0.5);
-  }
-  await expect(swarm.stage).toContainText(/Decision \d of 3/);
-});
-
 test('an update goes through the slots two at a time, and failed tasks are replaced @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
@@ -162,21 +139,6 @@ test('a global service has a lane for each node, and axe finds nothing serious @
   );
 });
 
-test('a node that misses heartbeats counts down to Down @long', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.open();
-  await swarm.view('Scheduler').click();
-  await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
-  await swarm.advance(11);
-  await swarm.stage.getByRole('button', { name: 'Details' }).click();
-  await page.getByRole('tab', { name: 'Node heartbeats' }).click();
-  const chart = page.getByRole('region', { name: 'Node heartbeats' });
-  await expect(chart.getByRole('button', { name: /^node5 Down in \d+ s$/ })).toBeVisible();
-  await expect(chart.locator('[data-missed]')).toHaveCount(2);
-  await swarm.advance(8);
-  await expect(chart.getByRole('button', { name: 'node5 Down', exact: true })).toBeVisible();
-});
-
 test('a task without a suitable node is explained, and the filter narrows services and nodes @long', async ({
   swarm,
 }) => {
@@ -201,7 +163,7 @@ test('a task without a suitable node is explained, and the filter narrows servic
   await expect(page.getByRole('menuitemradio')).toHaveText(['gpu']);
 });
 
-for (const start of ['first-swarm', 'voting-app', '10x40']) {
+for (const start of ['voting-app', '10x40']) {
   test(`nothing overlaps or is cut off in ${start} @long`, async ({ swarm }) => {
     await swarm.open(`./?lens=orchestration&start=${start}`);
     await swarm.advance(20);

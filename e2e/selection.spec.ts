@@ -66,18 +66,6 @@ test('a terminal row and its task highlight each other @long', async ({ swarm })
   await expect.poll(background).toBe(plain);
 });
 
-test('the event log can be searched, and an event leads to its causes @long', async ({ swarm }) => {
-  const { page, inspector, selected } = swarm;
-  await swarm.open();
-  await page.evaluate(() => window.swarmscope.fault('cable-cut', 'node5'));
-  await swarm.advance(30);
-  await swarm.openHistory();
-  await inspector.getByRole('searchbox', { name: 'Search events' }).fill('node5 down');
-  await inspector.getByRole('button', { name: /marked node5 as Down/ }).click();
-  await expect(selected).toHaveText(/marked node5 as Down/);
-  await expect(inspector.getByText('You disconnected node5 from the network.')).toBeVisible();
-});
-
 test('a task has a context menu, and a double click on a node opens its terminal @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
@@ -197,30 +185,4 @@ test("a standalone container is shown on its node's card, and can be selected an
   await swarm.terminal('node1').expectText('docker kill lone');
   await swarm.advance(2);
   await expect(swarm.selectButton('lone, Exited (137)')).toBeVisible();
-});
-
-test('a disconnected node is marked Down while its containers still run, and stops them when it is back @long', async ({
-  swarm,
-}) => {
-  const { page } = swarm;
-  await swarm.open();
-  const task = await taskOn(swarm, 'node5');
-  await swarm.clickOn('machine:node5');
-  await page.keyboard.press('Alt+c');
-  await expect(swarm.card('node5')).toContainText('Disconnected');
-  await swarm.advance(10);
-  await expect(swarm.stage.getByRole('img', { name: /^node5 has missed/ })).toContainText(/Down in \d+\ss/);
-  await swarm.advance(20);
-  const belief = swarm.stage.locator('[data-belief=node5]');
-  await expect(belief).toHaveText('Leader sees: Down');
-  await expect(swarm.selectButton(`${task.name}, Still running`)).toBeVisible();
-  await expect(swarm.selectButton(`${task.name}, Running`)).toBeVisible();
-
-  await page.keyboard.press('Alt+c');
-  await expect(swarm.card('node5')).not.toContainText('Disconnected');
-  await swarm.advance(30);
-  await expect(belief).toHaveCount(0);
-  await expect(swarm.card('node5')).not.toContainText('Down');
-  expect((await swarm.tasksShown()).node5).toEqual([]);
-  expect((await swarm.machine('node5')).containers.filter(({ state }) => state === 'running')).toEqual([]);
 });

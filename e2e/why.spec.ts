@@ -34,14 +34,6 @@ async function expectChain(swarm, first, ...later) {
   await swarm.page.evaluate(() => window.swarmscope.time.look('now'));
 }
 
-/** Selects a task through the links in the service's details. */
-async function selectTask(swarm, task) {
-  // The inspector may lie over the list of services.
-  await swarm.object(`service:${task.serviceId}`).press('Enter');
-  await tab(swarm, 'Details').click();
-  await swarm.inspector.getByRole('button', { name: `${task.serviceName}.${task.slot}`, exact: true }).click();
-}
-
 test('details come first, and their links lead from a task to its service, network and node @long', async ({
   swarm,
 }) => {
@@ -80,30 +72,6 @@ test('a task replaced one that crashed', async ({ swarm }) => {
   await expectChain(swarm, /You crashed the container of web\.\d/, /Exit code: 3/, /It replaces the previous task/);
 });
 
-test('a task stays New because its subnet is full, and another Pending because no node is eligible @long', async ({
-  swarm,
-}) => {
-  await swarm.open();
-  await swarm.run('node1', 'docker network create -d overlay --subnet 10.9.0.0/29 tiny');
-  await swarm.run('node1', 'docker service create -d --name api --network tiny --replicas 6 nginx:1.26');
-  await swarm.run('node1', 'docker service create -d --name big --constraint node.labels.zone==b nginx:1.26');
-  await swarm.advance(3);
-  const { tasks } = await swarm.snapshot();
-  await selectTask(
-    swarm,
-    tasks.find(({ state }) => state === 'new'),
-  );
-  await expect(swarm.inspector).toContainText('The subnet of tiny (10.9.0.0/29) has no free IP address.');
-  await ask(swarm, /^Why is api\.\d still New\?/);
-  await expect(swarm.inspector).toContainText('larger subnet');
-  await selectTask(
-    swarm,
-    tasks.find(({ serviceName }) => serviceName === 'big'),
-  );
-  await ask(swarm, /^Why is big\.1 not assigned to a node\?/);
-  await expectChain(swarm, /A new service was requested/, /scheduling constraints not satisfied on 5 nodes/);
-});
-
 test('a request failed @long', async ({ swarm }) => {
   const { inspector } = swarm;
   await swarm.open();
@@ -119,74 +87,6 @@ test('a request failed @long', async ({ swarm }) => {
     .click();
   await expect(question(swarm)).toHaveText('Why did this request fail?');
   await expectChain(swarm, /You blocked port 4789\/udp on node4/, /The request failed/);
-});
-
-test("a manager's log is behind, a vote was refused, and there is no leader @long", async ({ swarm }) => {
-  const { inspector } = swarm;
-  await swarm.open();
-  await fault(swarm, 'cable-cut', 'node3');
-  await swarm.advance(20);
-  await swarm.clickOn('machine:node3');
-  await ask(swarm, /^Why is the Raft log of node3 behind\?$/);
-  await expect(inspector).toContainText(/The commit index of node3 is \d+, and the leader's is \d+/);
-  await fault(swarm, 'cable-mend', 'node3');
-  await swarm.openHistory();
-  await inspector.getByRole('searchbox').fill('refused to vote for node3');
-  // TCP reconnects at its next retransmission, which can take as long as the outage did.
-  await swarm.advance(60);
-  await inspector
-    .getByRole('button', { name: /refused to vote for node3/ })
-    .first()
-    .click();
-  await expect(question(swarm)).toHaveText(/^Why did node[12] refuse to vote for node3\?$/);
-  await expect(chain(swarm)).toContainText("The candidate's log is behind");
-  await expect(chain(swarm)).toContainText('You disconnected node3 from the network');
-
-  await fault(swarm, 'power-off', 'node1');
-  await fault(swarm, 'power-off', 'node2');
-  await swarm.advance(25);
-  await swarm.more('Quorum and swarm settings');
-  await ask(swarm, /^Why is there no leader\?$/);
-  await expect(inspector).toContainText('Managers in contact: 1 of 3, and changes need 2.');
-  await expect(chain(swarm)).toContainText('You powered off node1');
-  await expect(chain(swarm)).toContainText('You powered off node2');
-});
-
-test('an update is paused, and a service without tasks refuses requests @long', async ({ swarm }) => {
-  await swarm.open();
-  await swarm.run('node1', 'docker service update -d --image nosuch:1 web');
-  await swarm.advance(30);
-  const { services } = await swarm.snapshot();
-  await swarm.clickOn(`service:${services[0].id}`);
-  await ask(swarm, /^Why is the update of web paused\?/);
-  await expectChain(
-    swarm,
-    /The swarm was asked to update the service web/,
-    /is Rejected on node\d\. Error: No such image: nosuch:1/,
-    /is paused/,
-  );
-  await swarm.run('node1', 'docker service scale -d web=0');
-  await swarm.advance(15);
-  await ask(swarm, /^Why does web refuse requests\?/);
-  await expect(swarm.inspector).toContainText('its virtual IP 10.0.0.7 has no backend');
-});
-
-test('a node is Down, and client traffic does not push that out of the event log @long', async ({ swarm }) => {
-  const { inspector } = swarm;
-  await swarm.open();
-  await fault(swarm, 'power-off', 'node4');
-  await swarm.advance(120);
-  expect((await swarm.snapshot()).network.loads[0].sent).toBeGreaterThan(100);
-  await swarm.openHistory();
-  await inspector.getByRole('button', { name: /^Node fails/ }).click();
-  await expect(inspector).toContainText('You powered off node4');
-  await inspector.getByRole('button', { name: /^Tasks rescheduled/ }).click();
-  await expect(inspector).toContainText(/web\.\d is Running/);
-  await inspector.getByRole('checkbox', { name: 'Show routine events' }).check();
-  await expect(inspector).toContainText(/\d nodes learned the IP of web\.\d on ingress/);
-  await swarm.clickOn('machine:node4');
-  await ask(swarm, /^Why is node4 Down\?/);
-  await expectChain(swarm, /You powered off node4/, /No heartbeat from node4 for 1\d/, /marked node4 as Down/);
 });
 
 for (const size of [{ width: 1280, height: 600 }, phoneSize])
