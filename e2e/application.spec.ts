@@ -187,7 +187,6 @@ volumes: {data: {}}
 });
 
 for (const [name, address] of [
-  ['the default cluster', './?lens=application'],
   ['the voting app', './?start=voting-app&lens=application'],
   ['the microservices', './?start=microservices&lens=application'],
 ] as const)

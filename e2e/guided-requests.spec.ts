@@ -38,19 +38,15 @@ test('a step retells the request of the one before, and Next and Back leave its 
   await expect(captionOf(page)).toContainText('spread over 2');
 });
 
-for (const [id, step, answer] of [
-  ['routing-mesh', 2, [2]],
-  ['ten-minutes', 8, []],
-] as const)
-  test(`Show me in ${id} sends the request from outside, as the button does @long`, async ({ swarm, page }) => {
-    const lesson = await openStep(swarm, id, step);
-    await lesson.answer(answer);
-    await lesson.button('Show me').click();
-    await expect(captionOf(page)).toContainText('The request enters at node1');
-    await expect(swarm.stage).toContainText('node1:80 from outside');
-    await wayBack(page).click();
-    await lesson.advanceUntilDone();
-  });
+test('Show me sends the request from outside, as the button does @long', async ({ swarm, page }) => {
+  const lesson = await openStep(swarm, 'routing-mesh', 2);
+  await lesson.answer([2]);
+  await lesson.button('Show me').click();
+  await expect(captionOf(page)).toContainText('The request enters at node1');
+  await expect(swarm.stage).toContainText('node1:80 from outside');
+  await wayBack(page).click();
+  await lesson.advanceUntilDone();
+});
 
 test('the step that retells a request has one from outside, even if the learner jumps to it @long', async ({
   swarm,

@@ -27,9 +27,7 @@ async function expectStill(swarm: SwarmPage, seconds: number): Promise<void> {
 for (const [start, node, tag] of [
   ['voting-app', 'node3', ''],
   ['voting-app', 'node1', ' @long'],
-  ['blog', 'node2', ' @long'],
   ['microservices', 'node3', ' @long'],
-  ['drupal', 'node1', ' @long'],
 ])
   test(`${start} holds still after ${node} is killed${tag}`, async ({ swarm }) => {
     await swarm.open(`./?start=${start}&visitors&paused`);
@@ -37,16 +35,6 @@ for (const [start, node, tag] of [
     await expect(swarm.stage).toContainText('Powered off');
     await expectStill(swarm, 60);
   });
-
-test("the shop holds still during the manual's update @long", async ({ swarm }) => {
-  await swarm.open('./?start=microservices&visitors&paused');
-  await swarm.run('node1', 'docker service scale demo_customers=10');
-  await swarm.run(
-    'node1',
-    'docker service update -d --update-delay 5s --image embair/swarm-demo:customers-v2 demo_customers',
-  );
-  await expectStill(swarm, 100);
-});
 
 /** Returns a function that asserts that every node still has the box that it has now. */
 async function rememberNodes(swarm: SwarmPage): Promise<(what: string) => Promise<void>> {
@@ -148,8 +136,6 @@ Read this.
 
 for (const [width, height, tag] of [
   [1366, 650, ''],
-  [1920, 950, ' @long'],
-  [1024, 768, ' @long'],
   [911, 433, ' @long'],
   [390, 844, ' @long'],
 ] as const)

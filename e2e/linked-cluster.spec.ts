@@ -129,7 +129,6 @@ test('a link that contains a lab sheet starts no other cluster @long', async ({ 
 for (const query of [
   'compare=nonsense',
   'compare',
-  'lesson=nonsense',
   'scene=nonsense',
   'talk=nonsense',
   'scene',

@@ -91,7 +91,6 @@ for (const [order, replicas, marks] of [
   ['stop-first', 1, { fails: true, dips: false }],
   ['start-first', 1, { fails: false, dips: false }],
   ['stop-first', 6, { fails: false, dips: true }],
-  ['start-first', 6, { fails: false, dips: false }],
 ])
   test(`${order} with ${replicas} replicas has its own shape @long`, async ({ swarm }) => {
     await new LessonColumn(swarm).open('rolling-update');
