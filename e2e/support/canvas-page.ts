@@ -110,11 +110,6 @@ export class CanvasPage {
     await this.page.mouse.click(spot.x, spot.y, { button });
   }
 
-  async tapOn(ref: ObjectRef): Promise<void> {
-    const { spot } = await this.locate(ref);
-    await this.page.touchscreen.tap(spot.x, spot.y);
-  }
-
   /** Hashes the pixels of the view, or of a box in it. The map has a static and an animated layer. */
   async pixels(box?: Box, layer: 'standing' | 'moving' = 'standing'): Promise<string> {
     if ((await this.map.count()) > 0)
