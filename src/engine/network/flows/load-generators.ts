@@ -183,13 +183,12 @@ export class LoadGenerators {
     this.rollSecond(load);
     load.inFlight--;
     if (isSuccess && result.ok) {
-      load.answered++;
+      load.latencies[load.answered++ % SAMPLES] = result.took;
       load.second.answered++;
       if (result.response.status >= 400) load.clientErrors = (load.clientErrors ?? 0) + 1;
       if (outcome === 'slow') load.slow = (load.slow ?? 0) + 1;
       const by = result.servedBy?.container ?? '';
       load.byContainer[by] = (load.byContainer[by] ?? 0) + 1;
-      load.latencies[load.answered % SAMPLES] = result.took;
       return;
     }
     load.failed++;
@@ -307,7 +306,7 @@ const knownLatencies = new WeakMap<Load, { answered: number; latency: LoadView['
 function latencyOf(load: Load): LoadView['latency'] {
   const known = knownLatencies.get(load);
   if (known?.answered === load.answered) return known.latency;
-  const sorted = new Float64Array(load.latencies.filter((value) => value !== undefined)).sort();
+  const sorted = new Float64Array(load.latencies).sort();
   const percentile = (share: number): Micros =>
     sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
   const latency = { median: percentile(0.5), p95: percentile(0.95), most: sorted.at(-1) ?? 0 };
