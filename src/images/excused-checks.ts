@@ -24,10 +24,11 @@ const MISSING_FILE = /([^\s':]+)'?: No such file or directory/;
  */
 export function excusesCheck(container: Container, earlier: EarlierRules): boolean {
   const { config, listening, probing } = container;
-  if (SKIPPED.test(probing?.output ?? '')) return true;
+  const isLenient = earlier.includes('lenientPrograms');
+  if (!isLenient && probing?.lastGap === 'no-program') return false;
+  if (SKIPPED.test(probing?.output ?? '') || (!isLenient && probing?.lastGap === 'skipped')) return true;
   if (listening.length === 0 || !runsStandIn(container) || probing?.output.includes('not found')) return false;
   const test = config.health?.test.join(' ') ?? '';
-  const isLenient = earlier.includes('lenientPrograms');
   if (!isLenient && NEVER_ASKED.test(probing?.output ?? '')) return false;
   if (EXAMINES_OUTPUT.test(test) && (isLenient || USES_SHELL.test(test))) return true;
   return NEEDS_REAL_SERVER.test(test) || looksForOwnFile(container, test);

@@ -11,6 +11,7 @@
 
 import type { Container, Image, ProcessState } from '../engine/runtime/container.ts';
 import {
+  CTRL_C,
   type Launch,
   type LaunchResult,
   type Program,
@@ -287,7 +288,6 @@ export function recordsOf(container: Container): ServerRecords | undefined {
 }
 
 export const MAIN_SHELL = 'main-shell';
-const CTRL_C = '\x03';
 
 /** Returns true for a start-up script's error about a file, in an image whose files the simulator does not know. */
 function missesUnknownFile({ image, config, stdin }: ProgramContext, error: string): boolean {

@@ -98,7 +98,9 @@ export function programFor(
   if (isHitCounter(image, argv)) return { program: programNamed('hit-counter'), argv };
   if (isWaitForIt(argv[0] ?? '') && hasFile(image, argv[0]!)) return { program: programNamed('wait-for-it'), argv };
   const copied = app ? null : copiedCommand(image, argv[0] ?? '');
-  if (copied?.isShellScript) return { program: mainShell(), argv: ['sh', copied.path, ...argv.slice(1)] };
+  // `+D` says that the shell is not dash.
+  if (copied?.isShellScript)
+    return { program: mainShell(), argv: ['sh', ...(copied.isBash ? ['+D'] : []), copied.path, ...argv.slice(1)] };
   // In order: the image's modelled app, a catalogue server, a modelled executable in any image, and whatever else may
   // be a server. Without any, the shell runs the command.
   const isUnknownServer = (): boolean =>

@@ -145,3 +145,6 @@ export const NO_COMMANDS: CommandsView = { failed: null, waiting: [], deployed: 
 /** Returns true for a command, given without its arguments, that normally changes nothing. */
 export const onlyReads = (command: string): boolean =>
   / (ls|ps|inspect|logs|services|join-token|unlock-key)$/.test(command);
+
+/** Begins the last line in the log of a health check that has passed without being wholly simulated. */
+export const ASSUMED_CHECK = 'swarmscope: this check is assumed to pass';

@@ -27,14 +27,24 @@ const ENDED_IN = {
   endlessJoins: 13,
   /** Every stop signal cut a server's requests, and `ab -k` in a container connected anew for each request. */
   briefConnections: 14,
-  /** A container's shell skipped a misplaced word or operator, and ran nothing of a script that ended too early. */
+  /**
+   * A container's shell skipped a misplaced word or operator, and ran nothing of a script that ended too early. Dash
+   * understood bash's syntax.
+   */
   lenientScripts: 15,
-  /** A container found a program by the last part of its path, an exec ran builtins, and every tag had all tools. */
+  /**
+   * A container found a program by the last part of its path, an exec or `env` ran builtins, and every tag had all
+   * tools. A health check that was assumed to pass did not say so, and could lack a program.
+   */
   lenientPrograms: 15,
   /** A container's client took the scheme for the host, if a URL had no host or a port that was no number. */
   lenientUrls: 15,
   /** An exec started in a working directory that did not exist. */
   lenientDirectories: 15,
+  /** A Dockerfile's `RUN` never failed, ignored `SHELL`, and ran only if its text named a command that writes files. */
+  lenientBuilds: 15,
+  /** A server that a container ran without a shell ignored Ctrl-C at its terminal. */
+  noInterrupts: 15,
   /** If the background clients gave up after 1 s, a step counted a failure when it happened, and awaited no request. */
   countsOnFailure: 15,
 } as const;

@@ -96,7 +96,7 @@ export class ContainerFiles {
   private readonly now: Micros;
   private readonly imageFiles: ImageFiles;
   private isUsers = false;
-  private observer: ((path: string) => void) | null = null;
+  private observer: ((path: string, isChange: boolean) => void) | null = null;
 
   constructor(container: FileOwner, mounted: MountedTrees, now: Micros, imageFiles: ImageFiles) {
     this.container = container;
@@ -115,9 +115,16 @@ export class ContainerFiles {
     return this;
   }
 
-  /** From now on, reports each path of the container's own layer that this view is about to change, or tests for that. */
-  onChange(observer: (path: string) => void): this {
-    this.observer = observer;
+  /**
+   * From now on, reports each real path that this view looks up. With `isChange`, it is a path of the container's own
+   * layer that this view is about to change, or tests for that.
+   */
+  onAccess(observer: (path: string, isChange: boolean) => void): this {
+    const before = this.observer;
+    this.observer = (path, isChange) => {
+      before?.(path, isChange);
+      observer(path, isChange);
+    };
     return this;
   }
 
@@ -184,7 +191,9 @@ export class ContainerFiles {
 
   /** Returns the file or directory, or null if the path does not exist. */
   stat(path: string): FileNode | null {
-    return this.statReal(this.realPath(path));
+    const full = this.realPath(path);
+    this.observer?.(full, false);
+    return this.statReal(full);
   }
 
   private statReal(full: string): FileNode | null {
@@ -369,7 +378,7 @@ export class ContainerFiles {
     const location = this.locate(full);
     const isGivenFolder = full === '/run/secrets' && this.given().length > 0;
     if (this.givenFile(full) || isGivenFolder || location.readOnly) return null;
-    if (location.tree === this.container.files) this.observer?.(full);
+    if (location.tree === this.container.files) this.observer?.(full, true);
     return location;
   }
 

@@ -4,6 +4,7 @@
  */
 
 import type * as api from '../../docker/engine-api.ts';
+import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { FileNode, FileTree, MountedFile } from './container-files.ts';
 import type { ProcessMessage } from './program.ts';
@@ -202,7 +203,13 @@ export interface Container {
     log?: readonly Probe[];
   };
   /** The health check in progress, with its start time and output so far. */
-  probing?: { execID: string; startedAt: Micros; output: string };
+  probing?: {
+    execID: string;
+    startedAt: Micros;
+    output: string;
+    /** What the check has last met that is not simulated, or that the container lacks. */
+    lastGap?: CommandFact | 'no-program';
+  };
   /** When its next health check begins. Only the snapshot reads it. */
   nextCheck?: Micros;
   /** Its latest stop signal. Only the snapshot reads it. */
@@ -307,6 +314,8 @@ export interface ImageStep {
   readonly createdBy: string;
   readonly sizeBytes: number;
   readonly createdAt: Micros;
+  /** True for a `RUN` that has left no other files and programs than a real one would. */
+  readonly isExact?: true;
 }
 
 export interface Volume {

@@ -3,6 +3,7 @@
  */
 
 import { formatDuration } from '../../lib/go-template/go-duration.ts';
+import { ASSUMED_CHECK } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { hexId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -106,7 +107,7 @@ export class HealthChecks {
     this.owner.event(container, 'exec_die', { execID, exitCode: String(exitCode < 0 ? 137 : exitCode) });
     const { retries, startPeriod } = withDefaults(container.config.health);
     const was = container.health.status;
-    const log = [...(container.health.log ?? []), this.probeResult(container, exitCode)].slice(-MAX_PROBES);
+    const log = [...(container.health.log ?? []), this.probeResult(container, exitCode, code)].slice(-MAX_PROBES);
     container.health = { ...container.health, log };
     if (exitCode === 0) container.health = { status: 'healthy', failingStreak: 0, log };
     else if (was !== 'starting' || this.kernel.now - (container.startedAt ?? 0) >= startPeriod) {
@@ -118,10 +119,22 @@ export class HealthChecks {
     this.scheduleNext(container);
   }
 
-  private probeResult({ probing }: Container, exitCode: number): Probe {
-    const { startedAt = this.kernel.now, output = '' } = probing ?? {};
-    return { startedAt, endedAt: this.kernel.now, exitCode, output: output.slice(0, PROBE_OUTPUT) };
+  /** `ownCode` is the command's exit code. It differs from `exitCode` if the check was excused. */
+  private probeResult({ probing }: Container, exitCode: number, ownCode: number): Probe {
+    const { startedAt = this.kernel.now, output: whole = '', lastGap } = probing ?? {};
+    const text = whole.slice(0, PROBE_OUTPUT);
+    const isExplained = exitCode !== 0 || this.kernel.earlier.includes('lenientPrograms');
+    const reason = isExplained ? null : whyAssumed(whole, lastGap, ownCode);
+    const output = reason === null ? text : `${text.replace(/[^\n]$/, '$&\n')}${ASSUMED_CHECK}, because ${reason}.\n`;
+    return { startedAt, endedAt: this.kernel.now, exitCode, output };
   }
+}
+
+/** Returns why a check that has passed proves nothing about the real image, or null if all of it was simulated. */
+function whyAssumed(output: string, lastGap: string | undefined, ownCode: number): string | null {
+  if (ownCode !== 0) return `its exit code ${ownCode} comes from something that is not simulated`;
+  if (lastGap === 'stand-in') return 'a stand-in has answered it';
+  return lastGap === 'skipped' || /^swarmscope: /m.test(output) ? 'a part of it is not simulated' : null;
 }
 
 /** Replaces zero values with Docker's defaults. */

@@ -171,6 +171,11 @@ export class ProcessContext implements ProgramContext {
     if (this.process.token === null) this.runner.host.inference?.serves(this.container, null);
   }
 
+  missesProgram(): void {
+    const { probing } = this.container;
+    if (probing && isCheck(this.process)) probing.lastGap = 'no-program';
+  }
+
   get earlier(): ProgramContext['earlier'] {
     return this.runner.kernel.earlier;
   }
@@ -228,9 +233,11 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
   };
 }
 
-/** Marks the requests of a health check, whose process has a token that starts with `probe/`. */
-function markCheck({ token }: ProcessState, request: AppRequest): AppRequest {
-  return token?.startsWith('probe/') ? { ...request, isCheck: true } : request;
+const isCheck = ({ token }: ProcessState): boolean => token?.startsWith('probe/') === true;
+
+/** Marks the requests of a health check. */
+function markCheck(process: ProcessState, request: AppRequest): AppRequest {
+  return isCheck(process) ? { ...request, isCheck: true } : request;
 }
 
 /** Returns the process that a socket token (`RUN.PROCESS/TOKEN`) belongs to, unless it has ended. */

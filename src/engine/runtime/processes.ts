@@ -11,7 +11,13 @@ import type { Container, ProcessState } from './container.ts';
 import type { Work } from './cpu.ts';
 import { MountStalled } from './mounts.ts';
 import { askerOf, EXIT, ProcessContext, type ProcessesHost } from './process-context.ts';
-import type { ProcessMessage, ProcessNetwork, Program, ProgramContext } from './program.ts';
+import {
+  deliverInput,
+  type ProcessMessage,
+  type ProcessNetwork,
+  type Program,
+  type ProgramContext,
+} from './program.ts';
 import type { ExecOptions } from './runtime.ts';
 import { fatalSignalNumber } from './signals.ts';
 import { type IncomingRequest, textResponse } from './sockets.ts';
@@ -242,7 +248,8 @@ export class Processes {
 
   /** Writes to a process's stdin. Null means end of input. */
   input(container: Container, process: ProcessState, text: string | null): void {
-    if (process.stdin) this.run(container, process, (program, context, state) => program.input?.(context, state, text));
+    if (process.stdin)
+      this.run(container, process, (program, context, state) => deliverInput(program, context, state, text));
   }
 
   /** Ends one process at once. */

@@ -79,6 +79,8 @@ export interface ProgramContext {
   standsIn?(): void;
   /** Reports that the user's own page is served where the spec suggests a stand-in. */
   servesOwnPage?(): void;
+  /** Reports that a command has failed because the container lacks its program. */
+  missesProgram?(): void;
   /** The rules of earlier versions that apply while a recorded past is replayed. */
   readonly earlier: EarlierRules;
   /**
@@ -100,6 +102,13 @@ export interface ProgramContext {
     admits(path: string, isFound: boolean): boolean;
     /** Starts a command that the shell does not implement. */
     start(launch: Launch): LaunchResult;
+    /** Present in a Dockerfile's `RUN` step, which has no network. */
+    readonly build?: {
+      /** Called before each command, builtins included. Returns true if it is left out. */
+      skips(words: readonly string[]): boolean;
+      /** Returns true if this path is as in a real build. */
+      knows(path: string): boolean;
+    };
   };
 }
 
@@ -176,6 +185,17 @@ export interface Program<State = unknown> {
    * handle.
    */
   signal(context: ProgramContext, state: State, signal: string): boolean;
+}
+
+export const CTRL_C = '\x03';
+
+/** Passes input to a program. If it reads none, its terminal still turns Ctrl-C into SIGINT. Source: `termios(3)`. */
+export function deliverInput(program: Program, context: ProgramContext, state: unknown, text: string | null): void {
+  if (program.input) program.input(context, state, text);
+  else if (context.tty && text?.includes(CTRL_C) && !context.earlier.includes('noInterrupts')) {
+    context.write('stdout', '^C');
+    context.signalMain('INT');
+  }
 }
 
 /** A message from the network to a container's processes. */

@@ -794,7 +794,10 @@ export class Runtime {
   ): void {
     if (process.token !== null) {
       if (!process.token.startsWith(PROBE)) this.host.output(process.token, stream, text, fact);
-      else if (container.probing) container.probing.output += text;
+      else if (container.probing) {
+        container.probing.output += text;
+        if (fact) container.probing.lastGap = fact;
+      }
       return;
     }
     this.host.wrote?.(container, stream, text, fact);

@@ -4,6 +4,7 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { clientNamed } from '../../lib/clients/catalogue.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import { findProgram, type NoProgram } from '../catalogue/find-program.ts';
+import { distributionOf } from '../catalogue/image-files.ts';
 import { baseName } from '../catalogue/image-tools.ts';
 import { bad, noteIgnored, type Output, skipped } from './command.ts';
 import { isUnsimulatedFile } from './file-commands.ts';
@@ -13,30 +14,34 @@ import { awaitBackground, kill, sendToBackground, sleep, startTimeout } from './
 import { begin } from './script-client.ts';
 import { readLine, startReading, takeAllInput } from './script-input.ts';
 import { current, give, type ScriptState } from './script-state.ts';
-import { BUILTINS, type Call, isShell, OTHER_BUILTINS, scriptArguments, startShell, xargs } from './shell-builtins.ts';
-import { childContext, pushFrame } from './shell-state.ts';
+import { BUILTINS, type Call, isBuiltin, isShell, scriptArguments, startShell, xargs } from './shell-builtins.ts';
+import { childContext, isDash, pushFrame } from './shell-state.ts';
 import { inputSource } from './shell-streams.ts';
 import { SMALL_COMMANDS } from './small-commands.ts';
 import { awaitFiles, startFollowing } from './tail-follow.ts';
 
-/** Runs a function, builtin, script or executable. */
-export function dispatch(call: Call, state: ScriptState, path: string): number | 'wait' {
+/** Runs a function, builtin, script or executable. A `starter` such as `env` finds only the last two. */
+export function dispatch(call: Call, state: ScriptState, path: string, starter?: string): number | 'wait' {
   const { args, streams } = call;
-  const body = ownValue(state.scope.functions, path);
-  const builtin = ownValue(BUILTINS, path);
+  const isOwn = !starter && isBuiltin(state, path);
+  const body = starter ? undefined : ownValue(state.scope.functions, path);
+  const builtin = isOwn ? ownValue(BUILTINS, path) : undefined;
   if (body) {
     const { parameters } = state.scope;
     pushFrame(call.context, state, 'function', body, { ...streams, caller: { parameters, variables: {} } });
     state.scope.parameters = [parameters[0]!, ...args];
   } else builtin?.(call);
   if (body || builtin) return 0;
-  if (path === 'read') return readLine(call, state);
+  if (isOwn && path === 'read') return readLine(call, state);
   const context = childContext(call.context, state);
-  const found = OTHER_BUILTINS.includes(path) ? null : findProgram(context, path);
+  const found = isOwn ? null : findProgram(context, path);
   const isAdmitted = context.launcher?.admits(path, found?.kind !== 'none') ?? true;
-  if (found?.kind === 'none' && !isAdmitted) return give(context, state, cannotRun(path, found.why));
+  if (found && !isAdmitted)
+    return give(context, state, cannotRun(context, path, found.kind === 'none' ? found.why : 'absent', starter));
+  if (isOwn && isDash(state) && /^(\[|test)$/.test(path) && args[1] === '==')
+    return give(context, state, bad(`sh: ${path}: ${args[0]}: unexpected operator`, 2));
   const name = found?.kind === 'file' || found?.kind === 'unknown' ? '' : baseName(path);
-  const scriptFile = found?.kind === 'file' ? scriptArguments(context, found.path) : null;
+  const scriptFile = found?.kind === 'file' ? scriptArguments(context, state, found.path) : null;
   const source = inputSource(state, streams);
   let stdin = source?.input ?? '';
   const isBackground = current(state).background === true;
@@ -68,7 +73,7 @@ export function dispatch(call: Call, state: ScriptState, path: string): number |
     context.log('stderr', 'swarmscope: watch is not simulated in containers, and only waits.');
     return 'wait';
   }
-  const client = clientNamed(name);
+  const client = context.launcher?.build ? undefined : clientNamed(name);
   if (client) {
     begin(context, state, client, args, stdin, !source && state.input !== null);
     return 'wait';
@@ -97,7 +102,7 @@ const READS_NO_FILES = /^(:|echo|printf|basename|dirname|expr|tr|df|true|false)$
 /** Runs a command that the shell does not implement, such as the image's server. */
 function launch(context: ProgramContext, state: ScriptState, words: readonly string[]): number | 'wait' {
   const isBackground = Boolean(current(state).background);
-  if (!context.launcher) return give(context, state, cannotRun(words[0]!, 'absent'));
+  if (!context.launcher) return give(context, state, cannotRun(context, words[0]!, 'absent'));
   const result = context.launcher.start({ words, env: context.config.env, isBackground });
   if (result === 'background' && isBackground) sendToBackground(context, state, 'wait');
   return result === 'foreground' ? 'wait' : 0;
@@ -114,9 +119,19 @@ function takeMemory(
   return give(context, state, parent ? { code: 1, out: '', err: STRESS_FAILURE } : killed);
 }
 
-function cannotRun(path: string, why: NoProgram['why']): Output {
+/** Reports a program that cannot start, in the words of the shell or of its `starter`. */
+function cannotRun(context: ProgramContext, path: string, why: NoProgram['why'], starter?: string): Output {
+  context.missesProgram?.();
   const isDenied = why === 'denied' || why === 'directory';
-  return bad(`sh: ${path}: ${isDenied ? 'Permission denied' : 'not found'}`, isDenied ? 126 : 127);
+  const fail = (subject: string, absent = 'No such file or directory'): Output =>
+    bad(`${subject}: ${isDenied ? 'Permission denied' : absent}`, isDenied ? 126 : 127);
+  if (!starter || starter === 'exec') return fail(`sh: ${starter ? 'exec: ' : ''}${path}`, 'not found');
+  if (starter === 'busybox') return fail(path, 'applet not found');
+  if (starter === 'xargs') return fail(`xargs: ${path}`);
+  const gnuWords = /^(env|nice)$/.test(starter) ? '' : 'failed to run command ';
+  return fail(
+    `${starter}: ${distributionOf(context.config.image) === 'alpine' ? "can't execute " : gnuWords}'${path}'`,
+  );
 }
 
 /** Executables that the shell runs itself. */

@@ -67,6 +67,7 @@ export function isUnsimulatedFile(context: ProgramContext, name: string): boolea
 
 /** Returns true for a missing file that the real image, or a program that is not simulated, may have put there. */
 export function mayExist(context: ProgramContext, name: string): boolean {
+  if (context.launcher?.build?.knows(name)) return false;
   return !exists(context, name) && !context.files.resolve(name).startsWith('/run/secrets/') && !saysAbsent(name);
 }
 

@@ -14,7 +14,8 @@ const ROOT_OWNED = /^\/(?:(?!tmp$)[^/]+$|(?:etc|s?bin|lib|root|usr(?!\/src\/)|va
 export function notingPermissions(context: ProgramContext, shell: { hasNotedPermissions?: true }): ContainerFiles {
   const { files, config } = context;
   if (!config.user || identityOf(config.user).user.number === '0') return files;
-  return files.onChange((path) => {
+  return files.onAccess((path, isChange) => {
+    if (!isChange) return;
     const hasOtherOwner = [path, parentOf(path)].some((one) => (files.stat(one)?.uid ?? '0') !== '0');
     if (shell.hasNotedPermissions || !ROOT_OWNED.test(path) || hasOtherOwner) return;
     shell.hasNotedPermissions = true;

@@ -67,6 +67,6 @@ export function startTimeout(call: Call): void {
   const limit = sleepTime(time);
   if (limit === 0 || command.length === 0) return fail(call, 'Usage: timeout SECS PROG ARGS', 1);
   const deadline = limit === 'wait' || time === '0' ? Number.MAX_SAFE_INTEGER : context.now + limit;
-  pushFrame(context, state, 'subshell', compileCommand(command), { ...streams, deadline });
+  pushFrame(context, state, 'subshell', compileCommand(command, 'timeout'), { ...streams, deadline });
   if (deadline < Number.MAX_SAFE_INTEGER) context.schedule(deadline - context.now, TIMEOUT);
 }

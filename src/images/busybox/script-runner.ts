@@ -49,7 +49,8 @@ function throttle(context: ProgramContext, state: ScriptState): void {
   wakeAfter(context, state, delay);
 }
 
-function tryStep(context: ProgramContext, state: ScriptState): number | 'wait' {
+/** Runs one instruction, and handles its errors. */
+export function tryStep(context: ProgramContext, state: ScriptState): number | 'wait' {
   const frame = topFrame(state);
   const { at, code } = frame;
   try {

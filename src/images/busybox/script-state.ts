@@ -53,7 +53,7 @@ export interface ScriptState extends ShellState, ZeroStream {
 export function initialState(context: ProgramContext, argv: readonly string[]): ScriptState {
   const [name = '', ...args] = argv;
   const startsShell = isShell(name);
-  const { options, operands } = shellOptions(context, optionsOfShell(name), startsShell ? args : []);
+  const { options, operands } = shellOptions(context, optionsOfShell(context, name), startsShell ? args : []);
   const [text = '', ...parameters] = operands;
   const isInline = options.includes('c');
   const readsCommands = startsShell && !isInline && (operands.length === 0 || options.includes('s'));

@@ -7,11 +7,13 @@ import { takeFlags } from '../../lib/shell/flags.ts';
 import { type OptionSpec, type ParsedOptions, parseOptions } from '../../lib/text/getopt.ts';
 import { quoteForReading } from '../../lib/text/quoting.ts';
 import { pathOfTool } from '../catalogue/find-program.ts';
+import { hasDash } from '../catalogue/known-base.ts';
 import { noteIgnored } from './command.ts';
 import { readError, readFile } from './file-commands.ts';
 import { calculate, separators } from './shell-expansion.ts';
 import {
   childContext,
+  isDash,
   popFrame,
   pushFrame,
   ShellError,
@@ -157,16 +159,23 @@ function cd(call: Call): void {
 }
 
 /** The builtins that the table above lacks. */
-export const OTHER_BUILTINS = ': [ [[ command echo exec exit false kill printf pwd read return test true wait'.split(
-  ' ',
-);
+const OTHER_BUILTINS = ': [ [[ command echo exec exit false kill printf pwd read return test true wait'.split(' ');
+
+const NOT_IN_DASH = /^(\[\[|declare|disown|history|let|mapfile|popd|pushd|readarray|shopt|source)$/;
+
+export function isBuiltin(state: ShellState, name: string): boolean {
+  return (Object.hasOwn(BUILTINS, name) || OTHER_BUILTINS.includes(name)) && !(isDash(state) && NOT_IN_DASH.test(name));
+}
 
 /** Implements `type` and `command -v`. */
 export function describeCommands(call: Call, names: readonly string[], isVerbose: boolean): void {
   const { context, state } = call;
   for (const name of names) {
-    const isBuiltin = Object.hasOwn(BUILTINS, name) || OTHER_BUILTINS.includes(name);
-    const kind = Object.hasOwn(state.scope.functions, name) ? 'a function' : isBuiltin ? 'a shell builtin' : null;
+    const kind = Object.hasOwn(state.scope.functions, name)
+      ? 'a function'
+      : isBuiltin(state, name)
+        ? 'a shell builtin'
+        : null;
     const path = kind ? name : pathOfTool(childContext(context, state), name);
     if (path === null) state.status = 127;
     if (isVerbose) print(call, path === null ? `${name}: not found\n` : `${name} is ${kind ?? path}\n`);
@@ -240,7 +249,7 @@ export function xargs(call: Call, stdin: string): void {
     mark
       ? command.map((word) => word.split(mark).join(items[i]!))
       : [...command, ...items.slice(i * size, (i + 1) * size)],
-  ).flatMap(compileCommand);
+  ).flatMap((words) => compileCommand(words, 'xargs'));
   pushFrame(call.context, call.state, 'subshell', code, { ...call.streams, input: '' });
 }
 
@@ -248,8 +257,9 @@ export function isShell(word: string): boolean {
   return /^(\/bin\/|\/usr\/bin\/)?(sh|bash|ash|dash)$/.test(word);
 }
 
-export function optionsOfShell(name: string): string {
-  return name.endsWith('bash') ? 'B' : '';
+export function optionsOfShell(context: ProgramContext, name: string): string {
+  if (name.endsWith('bash')) return 'B';
+  return isShell(name) && !context.earlier.includes('lenientScripts') && hasDash(context) ? 'D' : '';
 }
 
 const NAMED_OPTIONS = { allexport: 'a', errexit: 'e', noglob: 'f', nounset: 'u', pipefail: 'P', xtrace: 'x' };
@@ -275,7 +285,7 @@ export function shellOptions(
 /** Runs `sh [OPTIONS] -c TEXT`, `sh FILE`, or `sh` with a script on `stdin`, in a frame of its own. */
 export function startShell(call: Call, name: string, stdin: string): void {
   const { context, state, streams } = call;
-  const { options, operands } = shellOptions(context, optionsOfShell(name), call.args);
+  const { options, operands } = shellOptions(context, optionsOfShell(context, name), call.args);
   const [first, ...rest] = operands;
   const isInline = options.includes('c');
   const text = isInline ? (first ?? '') : first === undefined ? stdin : readFile(context, first);
@@ -295,9 +305,11 @@ export function startShell(call: Call, name: string, stdin: string): void {
 }
 
 /** Returns the arguments for `sh` that run this file. Null if it is no shell script. */
-export function scriptArguments({ files }: ProgramContext, path: string): string[] | null {
+export function scriptArguments({ files }: ProgramContext, state: ShellState, path: string): string[] | null {
   const text = files.read(path) ?? '';
   const shebang = /^#!\s*\S*?(?:env\s+)?\b(?:ba|a|da)?sh\b[ \t]*(-[a-z]+)?/.exec(text);
-  const options = [...(shebang?.[0].includes('bash') ? ['-B'] : []), ...(shebang?.[1] ? [shebang[1]] : [])];
+  // Without a first line that names a shell, the current one runs the script.
+  const shell = shebang?.[0].includes('bash') ? ['-B', '+D'] : shebang || isDash(state) ? [] : ['+D'];
+  const options = [...shell, ...(shebang?.[1] ? [shebang[1]] : [])];
   return shebang || !text.startsWith('#!') ? [...options, path] : null;
 }

@@ -6,7 +6,7 @@ import { type ArithmeticProblem, evaluateArithmetic } from '../../lib/shell/arit
 import { finishNow } from '../../lib/text-tools/tool.ts';
 import { noteIgnored } from './command.ts';
 import { listFolder } from './file-commands.ts';
-import { ShellError, type ShellState, topFrame, variableOf } from './shell-state.ts';
+import { isDash, ShellError, type ShellState, topFrame, variableOf } from './shell-state.ts';
 import type { Word, WordPart } from './shell-words.ts';
 
 /** A field, and the same text as a pattern in which the quoted characters are escaped. */
@@ -133,6 +133,7 @@ function lookUp(context: ProgramContext, state: ShellState, name: string): strin
 
 function parameterValue(context: ProgramContext, state: ShellState, part: WordPart & { kind: 'parameter' }): string {
   const { name, operator, operand, second } = part;
+  if (isDash(state) && /^(:|\/\/?)$/.test(operator)) throw new ShellError('Bad substitution');
   const found = lookUp(context, state, name);
   const value = found ?? '';
   const isMissing = operator.startsWith(':') ? value === '' : found === null;

@@ -25,7 +25,7 @@ export interface Scope {
   /** `$0`, `$1` and so on. */
   parameters: string[];
   functions: Record<string, Instruction[]>;
-  /** The letters that `set` has turned on. `P` stands for `pipefail`, and `B` for bash's brace expansion. */
+  /** The letters that `set` has turned on. `P` stands for `pipefail`, `B` for bash's brace expansion, and `D` for dash. */
   options: string;
   /** Trap actions by signal. An empty action ignores the signal. */
   traps: Record<string, string>;
@@ -88,6 +88,10 @@ export function initialShell(code: Instruction[], parameters: string[], options:
     prefix: [],
     checksStatus: false,
   };
+}
+
+export function isDash({ scope }: ShellState): boolean {
+  return scope.options.includes('D');
 }
 
 export function topFrame({ frames }: ShellState): Frame {

@@ -9,7 +9,7 @@ import { ownValue } from '../../lib/go-template/own-value.ts';
 import { noteIgnored } from './command.ts';
 import { isUnsimulatedFile, readError, readFile } from './file-commands.ts';
 import { expandText } from './shell-expansion.ts';
-import { type ShellState, type Sink, type Streams, topFrame } from './shell-state.ts';
+import { isDash, ShellError, type ShellState, type Sink, type Streams, topFrame } from './shell-state.ts';
 import type { Command, Redirection } from './shell-syntax.ts';
 
 /** Returns a command's streams and creates its output files. Prints an error and returns null if that fails. */
@@ -20,6 +20,7 @@ export function openStreams(context: ProgramContext, state: ShellState, command:
   if (command.fromPipe || command.toPipe) frame.buffers.pipe = '';
   if (command.toPipe) streams.stdout = { frame: state.frames.length - 1, buffer: 'pipe' };
   for (const redirection of command.redirections) {
+    if (isDash(state) && redirection.operator === '<<<') throw new ShellError('syntax error: redirection unexpected');
     const problem = redirect(context, streams, redirection, expandText(context, state, redirection.target));
     if (problem === null) continue;
     writeTo(context, state, streams.stderr, `sh: ${problem}\n`);

@@ -1,7 +1,7 @@
 /**
  * Compiles the syntax tree of a container's shell script into instructions, so that a sleeping script is plain data.
  *
- * Simplified: every shell understands bash's syntax, and Windows line ends.
+ * Simplified: every shell parses bash's syntax and Windows line ends. Dash refuses the commonest parts when they run.
  */
 import type * as syntax from 'unbash';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
@@ -33,6 +33,8 @@ export interface SimpleCommand extends Command {
   op: 'run';
   assignments: { name: string; value: Word }[];
   words: Word[];
+  /** The program that starts it in place of the shell, such as `xargs`. */
+  starter?: string;
 }
 
 export interface Group extends Command {
@@ -74,8 +76,8 @@ export function compileScript({ earlier }: ProgramContext, text: string): Instru
 }
 
 /** Returns the code for one command whose words need no expansion. */
-export function compileCommand(argv: readonly string[]): Instruction[] {
-  return [simpleCommand(argv.map(literal))];
+export function compileCommand(argv: readonly string[], starter?: string): Instruction[] {
+  return [{ ...simpleCommand(argv.map(literal)), ...(starter && { starter }) }];
 }
 
 /** A shell reads a script command by command, so the lines before a syntax error run. */

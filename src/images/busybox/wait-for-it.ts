@@ -4,7 +4,7 @@
  * Simplified: it is recognized by its name, whatever the file contains.
  */
 import type { Image } from '../../engine/runtime/container.ts';
-import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
+import { deliverInput, type Program, type ProgramContext } from '../../engine/runtime/program.ts';
 import { derived, type Step } from '../servers/derived-context.ts';
 
 /** Returns true if the path has this script's name. */
@@ -90,7 +90,7 @@ export function waitingProgram(catalogue: Catalogue): Program<WaitState> {
     chunk: (context, state, token, body) =>
       within(context, state, (inner, own, its) => inner.chunk?.(own, its, token, body)),
     closed: (context, state, token) => within(context, state, (inner, own, its) => inner.closed?.(own, its, token)),
-    input: (context, state, text) => within(context, state, (inner, own, its) => inner.input?.(own, its, text)),
+    input: (context, state, text) => within(context, state, (inner, own, its) => deliverInput(inner, own, its, text)),
     addressed: (context, state) => within(context, state, (inner, own, its) => inner.addressed?.(own, its)),
     hungUp: (context, state, connection) =>
       within(context, state, (inner, own, its) => inner.hungUp?.(own, its, connection)),

@@ -242,7 +242,7 @@ function startScript(
   const isExecutable = ((context.files.stat(path)?.mode ?? 0) & 0o111) !== 0;
   const text = isExecutable ? 'sh "$0"' : `docker_process_sql() { ${client} "$@"; }; set -e; . "$0"`;
   listen(context, kind, state);
-  state.shell = initShell.start(scriptContext(context, kind, state), ['sh', '-c', text, path]);
+  state.shell = initShell.start(scriptContext(context, kind, state), ['sh', '+D', '-c', text, path]);
 }
 
 /** Returns the context of an init script, with the variables that the real entry point exports to it. */

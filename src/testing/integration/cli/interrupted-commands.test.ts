@@ -46,4 +46,10 @@ describe('Ctrl-C', () => {
     for (const [line] of cases) seen.push([line, await afterInterrupt(world, line)]);
     expect(seen).toEqual(cases);
   });
+
+  test.each(['nginx:1.26', 'redis', 'acme/api'])('stops %s through its terminal', async (image) => {
+    const world = new ShellWorld({ machines: 1 });
+    await world.all('node1', `docker pull -q ${image}`);
+    expect((await afterInterrupt(world, `docker run -it ${image}; echo status $?`)).at(-1)).toMatch(/status 0$/);
+  });
 });
