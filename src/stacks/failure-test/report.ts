@@ -118,6 +118,7 @@ export function basisOf(baseline: Baseline): Pick<FailureReport, 'assumptions' |
   const copies = shortList(
     runningServices.flatMap(({ name, store, cluster }) => (store?.isCopy && !cluster ? name : [])),
   );
+  const unchecked = shortList(runningServices.flatMap(({ name, isCheckAssumed }) => (isCheckAssumed ? name : [])));
   const startup = duration(ASSUMED_STARTUP_SECONDS);
   const timeout = duration(REQUEST_TIMEOUT_MS / 1000);
   const assumptions = [
@@ -139,6 +140,7 @@ export function basisOf(baseline: Baseline): Pick<FailureReport, 'assumptions' |
     caches && t`Taken for a cache, whose data need not last: ${caches}.`,
     slow &&
       t`After an update, the programs of ${slow} need ${startup} to listen, and their images bring no health check.`,
+    unchecked && t`The health checks of ${unchecked} are assumed to pass, because they need the real programs.`,
     ...calls.map((call) => {
       const [from, to, source] = [nameOfId(call.from), nameOfId(call.to), describeSource(call)];
       return t`${from} needs ${to}: ${source}.`;

@@ -4,6 +4,7 @@ import { behaviourOf } from '../../docker/behaviour/labels.ts';
 import type { Behaviour } from '../../docker/behaviour/settings.ts';
 import type { ContainerInspect, Service, ServiceSpec } from '../../docker/engine-api.ts';
 import type { Store } from '../../images/catalogue/stores.ts';
+import { ASSUMED_CHECK } from '../../protocol/command-report.ts';
 import type { NodeView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
 import { readStore } from './read-store.ts';
@@ -19,6 +20,8 @@ export interface Subject extends Standing {
   store: Store | null;
   /** Its members share this object. */
   cluster: StoreCluster | null;
+  /** Its health check passes only by assumption. */
+  isCheckAssumed: boolean;
   /** The nodes that could take one more of its tasks. */
   room: readonly NodeView[];
 }
@@ -49,7 +52,8 @@ export function readSubjects(trial: Trial, nameOf: (service: string) => string):
     const { id, name } = standing.service;
     const [first] = standing.live;
     const spec = trial.get<Service>(managerOf(snapshot), `/services/${id}`)!.Spec;
-    const labels = (first && inspect(trial, first)?.Config.Labels) ?? spec.TaskTemplate.ContainerSpec?.Labels;
+    const details = first && inspect(trial, first);
+    const labels = details?.Config.Labels ?? spec.TaskTemplate.ContainerSpec?.Labels;
     return {
       ...standing,
       id,
@@ -58,6 +62,7 @@ export function readSubjects(trial: Trial, nameOf: (service: string) => string):
       behaviour: behaviourOf({ ...spec.Labels, ...labels }),
       store: first ? storeIn(trial, first) : null,
       cluster: null,
+      isCheckAssumed: details?.State.Health?.Log?.at(-1)?.Output.includes(ASSUMED_CHECK) === true,
       room: snapshot.nodes.filter((node) => first && trial.world.judgeNode(first.task.id, node.id)?.length === 0),
     };
   });
