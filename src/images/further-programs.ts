@@ -2,6 +2,7 @@
 
 import type { Program } from '../engine/runtime/program.ts';
 import { wrongPlatform } from '../engine/runtime/wrong-platform.ts';
+import { runBuildStep } from './busybox/build-step.ts';
 import { isExecutable } from './busybox/dispatch.ts';
 import { busyboxHttpd } from './busybox/httpd.ts';
 import { memoryHog } from './busybox/memory-hog.ts';
@@ -73,4 +74,4 @@ const PROGRAMS: readonly Program[] = [
   memoryHog,
 ] as readonly Program[];
 
-addPrograms(PROGRAMS, isExecutable, unreplicatedDataOf);
+addPrograms(PROGRAMS, isExecutable, unreplicatedDataOf, runBuildStep);

@@ -10,7 +10,6 @@ import { lacksAccount } from './catalogue/accounts.ts';
 import { isUsersOwn } from './catalogue/example-images.ts';
 import { findProgram } from './catalogue/find-program.ts';
 import { filesOfImage } from './catalogue/image-files.ts';
-import { imageLacks } from './catalogue/image-tools.ts';
 import { memoryNeedOf } from './catalogue/memory-need.ts';
 import { knownRepositories, metadataOf } from './catalogue/metadata.ts';
 import { platformsOf } from './catalogue/platforms.ts';
@@ -22,7 +21,7 @@ import { visitsOf } from './examples/visits.ts';
 import { excusesCheck } from './excused-checks.ts';
 import { inferWiring } from './inference/infer-wiring.ts';
 import { heldBy, ownPageOf, recordsOf, runsServer, runsStandIn } from './launch.ts';
-import { programNamed, unreplicatedData } from './program-registry.ts';
+import { programNamed, runStep, unreplicatedData } from './program-registry.ts';
 import { programFor } from './programs.ts';
 import { definedFailures, definesFailures } from './servers/defined-failures.ts';
 import { dataIn, isDataFile, recordsIn } from './servers/stored-data.ts';
@@ -36,7 +35,6 @@ export const imageLibrary: ImageLibrary = {
   platformsOf,
   filesOf: filesOfImage,
   lacksAccount,
-  lacksTool: imageLacks,
   unreplicatedData,
   programNamed,
   mainProcess(place) {
@@ -51,6 +49,7 @@ export const imageLibrary: ImageLibrary = {
   get commandProgram() {
     return programNamed('shell');
   },
+  runStep,
   get buildProgram() {
     return programNamed('script');
   },

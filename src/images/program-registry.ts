@@ -9,20 +9,28 @@ import { nginx } from './proxies/nginx/nginx.ts';
 const programs = new Map<string, Program>([[nginx.name, nginx as Program]]);
 let shellHas: ((path: string) => boolean) | null = null;
 let readData: ImageLibrary['unreplicatedData'] | null = null;
+let stepRunner: ImageLibrary['runStep'] | null = null;
 
 export function addPrograms(
   further: readonly Program[],
   isShellCommand: (path: string) => boolean,
   dataOf: ImageLibrary['unreplicatedData'],
+  runBuildStep: ImageLibrary['runStep'],
 ): void {
   for (const program of further) programs.set(program.name, program);
   shellHas = isShellCommand;
   readData = dataOf;
+  stepRunner = runBuildStep;
 }
 
 /** The table of databases comes with the further programs, before which none of them can run. */
 export const unreplicatedData: ImageLibrary['unreplicatedData'] = (spec, configText) =>
   readData?.(spec, configText) ?? null;
+
+export const runStep: ImageLibrary['runStep'] = (context, argv, hasMounts) => {
+  if (!stepRunner) throw new Error("runtime: the containers' shell is not loaded");
+  return stepRunner(context, argv, hasMounts);
+};
 
 export const hasAllPrograms = (): boolean => shellHas !== null;
 

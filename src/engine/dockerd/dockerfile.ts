@@ -123,7 +123,8 @@ function isNear(a: string, b: string): boolean {
   return isSwap || restA.slice(1) === restB.slice(1) || restA === restB.slice(1) || restA.slice(1) === restB;
 }
 
-function listOf(rest: string): string[] | null {
+/** Returns the arguments of the exec form, or null for the shell form. */
+export function listOf(rest: string): string[] | null {
   if (!rest.startsWith('[')) return null;
   const value = parseJson(rest);
   return Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : null;

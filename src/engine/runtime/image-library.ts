@@ -33,6 +33,18 @@ export interface MainProcess {
   readonly refusal?: { readonly text: string; readonly status: number };
 }
 
+export interface StepOutcome {
+  /** The exit code with which a real step certainly fails, or else 0. */
+  readonly status: number;
+  /** The runtime's error if its program certainly cannot start. */
+  readonly refusal?: string;
+  readonly output: readonly { readonly stream: 'stdout' | 'stderr'; readonly text: string }[];
+  /** The commands that are assumed to succeed. */
+  readonly assumed: readonly string[];
+  /** True if it has left no other files and programs than a real step would. */
+  readonly isExact: boolean;
+}
+
 export interface ImageLibrary {
   /** The repositories that are known by name. */
   readonly repositories: readonly string[];
@@ -47,8 +59,6 @@ export interface ImageLibrary {
   filesOf(config: Pick<ContainerConfig, 'image' | 'hostname'>, image: Image | null): Readonly<Record<string, string>>;
   /** Returns true if the image is known to have no user or group of this name. */
   lacksAccount(image: Image, name: string): boolean;
-  /** Returns true if the image is known to have no executable of this name. */
-  lacksTool(image: Image, name: string): boolean;
   /**
    * Returns the data folder of a server that nothing tells to replicate. Returns null for any other service, and if the
    * folder is in doubt. `configText` reads a config by its ID.
@@ -62,7 +72,9 @@ export interface ImageLibrary {
   companion(config: ContainerConfig): Program | null;
   /** Runs the command of an exec or a health check. */
   readonly commandProgram: Program;
-  /** Runs a Dockerfile's `RUN` step. */
+  /** Runs a Dockerfile's `RUN` step to its end. `hasMounts`: it has files that are not simulated. */
+  runStep(context: ProgramContext & { image: Image }, argv: readonly string[], hasMounts: boolean): StepOutcome;
+  /** Runs a `RUN` step under the earlier rule `lenientBuilds`. */
   readonly buildProgram: Program;
   /** Returns the memory that a main process needs, or 0. Without `main`, it assumes that the image's server runs. */
   memoryNeed(config: ContainerConfig, image: Image, main?: ProcessState): number;

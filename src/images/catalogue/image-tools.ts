@@ -1,7 +1,7 @@
 /**
  * Decides which executables a container has: those of its base, of its catalogue entry, and of installed packages.
  *
- * Simplified: an image outside the catalogue has every tool. A build does not run its `RUN` steps, so a built image has
+ * Simplified: an image outside the catalogue has every tool. A build downloads nothing, so a built image has
  * each tool that one of its steps mentions by name or by package.
  */
 

@@ -58,15 +58,15 @@ WORDPRESS_DB_USER WORKDIR WWW-Authenticate Welcome WorkingDir Www-Authenticate X
 X-Forwarded-Host X-Forwarded-Port X-Forwarded-Prefix X-Forwarded-Proto X-Forwarded-Server X-Real-Ip X-Registry-Auth
 ZOOKEEPER_DATA_DIR ZOOKEEPER_DATA_LOG_DIR ZOO_DATA_DIR ZOO_DATA_LOG_DIR a-z a-z0-9 aAfFgiIlnprtux aEo abc123
 abort-on-container-exit abort-on-container-failure access_log access_mode accessibility_requirements acknowledged acme
-action activating active add add-apt-repository add-header add-host add_header additional_contexts addr address-add
-address-radix address-remove adds advertise-addr affinity afptP after after-response alive all all-commands
-all-ip-addresses all-resources all-tags all_squash allkeys-lfu allkeys-lru allocated almost-all alpine alpine-release
-already already-voted alt-b alt-backspace alt-d alt-f alt-p alternative although always always-recreate-deps amd64 and
-anna annotation answerers answers any aof_enabled api api-gateway api_key app app.get app.listen app.post app.yml
-app_db app_protocol app_web appendonly application apr_pollset_poll apr_sockaddr_info_get apr_socket_connect
-apr_socket_recv apt-add-repository apt-cache apt-get apt-key apt-mark apt-transport-https aqf architecture arg-file
-args aria-pressed arithmetic arm64 arrow ask asked asks aspen58 assoc_expand_once async atLeast atan2
-attach-dependencies attachable auth-pass auth_basic auth_basic_user_file auth_nlm auth_request_set authorization
+action activating active add add-apt-repository add-header add-host add-shell add_header additional_contexts addr
+address-add address-radix address-remove adds advertise-addr affinity afptP after after-response alive all
+all-commands all-ip-addresses all-resources all-tags all_squash allkeys-lfu allkeys-lru allocated almost-all alpine
+alpine-release already already-voted alt-b alt-backspace alt-d alt-f alt-p alternative although always
+always-recreate-deps amd64 and anna annotation answerers answers any aof_enabled api api-gateway api_key app app.get
+app.listen app.post app.yml app_db app_protocol app_web appendonly application apr_pollset_poll apr_sockaddr_info_get
+apr_socket_connect apr_socket_recv apt-add-repository apt-cache apt-get apt-key apt-mark apt-transport-https aqf
+architecture arg-file args aria-pressed arithmetic arm64 arrow ask asked asks aspen58 assoc_expand_once async atLeast
+atan2 attach-dependencies attachable auth-pass auth_basic auth_basic_user_file auth_nlm auth_request_set authorization
 auto_increment autolock aux-address aux_addresses availability available avg_ttl await await_startup azure-sql-edge
 back backend backends background bank_token base64 before behind belongs ben bhkptBHP big billing bin
 binary_remote_addr bind bind-create-src bind-nonrecursive bind-propagation bind-recursive bind-tools bind-utils
@@ -78,192 +78,193 @@ ca-certificate ca-certificates ca-key ca.rotation.completed ca.rotation.started 
 cache.1 cache_from cache_to call_every called calls can candidate cannot cap-add cap-drop cap_add cap_drop
 capacity_range caption cards cat cbtqswTz cdable_vars cedar19 cert-expiry certificate cgi-bin cgroup-parent
 cgroup_parent cgroupns_mode challenge change chat check check-update checkpoint checks chmod chooses clear-screen
-clickhouse clickhouse-server client client-fin client_body client_loop clients clock-jump close closed.html cloud-init
-cluster cluster-enabled cluster-id cluster_address cluster_enabled cluster_formation cluster_name cluster_uuid
-cockroach-data cockroachdb colour command command_not_found_handle committed commonName complete complete-services
-completed compose compose-file compose.yaml condition conditional config config-add config-from config-hash
-config-manager config-only config-rm config.delivered config.removed config_file config_files configs conflicting
-connect connect-timeout connected_slaves connection connects consistency console.log const constraint constraint-add
-constraint-rm constraints consul container container-crash container-label container-label-add container-label-rm
-container-number container.exited container.health container.started container_id container_name containers contains
-content-length content-type content_type continue controllers cookie cookie-jar copies copy_extensions core cores
-count countryName counts cp-server cp-zookeeper cpu cpu-period cpu-quota cpu-rt-period cpu-rt-runtime cpu-shares
-cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpu_stats cpu_usage cpuset-cpus
-cpuset-mems crash_after create create_host_path created created_at credential-spec credential-store credential_spec
-crown crt-base crt-list crt-store ctrl-a ctrl-b ctrl-c ctrl-d ctrl-e ctrl-f ctrl-g ctrl-k ctrl-l ctrl-n ctrl-p ctrl-r
-ctrl-t ctrl-u ctrl-w ctrl-y ctrl-z curl customer customers customers-v2 customers_db cypher-shell czf da-f daemon
-daemon-pause daemon-reexec daemon-reload daemon-restart daemon-resume daemon-start daemon-stop daemon.paused
-daemon.started daemon.stopped data data-ascii data-binary data-field data-live data-path-addr data-path-port data-raw
-data-swarm data-urlencode data-width data_dir data_directory data_file_directories database database_dir datalogdir
-day db-data db_pass db_pass2 dbfilename dead debian_version debug decided decisions default-addr-pool
-default-addr-pool-mask-length default-authentication-plugin default-character-set default-crt default-mysql-client
-default-path default-server default.conf.template default_backend default_type defaultdatadir defaults_file
-defined-application defined-failures del-header delay demo demo-customers demo-gateway demo-invoices demo-products
-demo-webapp demo_api-gateway demo_customers demo_customers_db demo_default demo_invoices demo_invoices_db
-demo_products demo_products_db demo_viz demo_webapp demote denied deny_status dependencies depends_on deploy
-deploy-stack deploy.placement description desired desired-state destination detach-keys dev development device
-device-cgroup-rule device-path device-read-bps device-read-iops device-width device-write-bps device-write-iops
-device_cgroup_rules diagnostic dig digest disable-content-trust disconnect discrete_resource_spec disk disk-lost
-disk.swarm-restored dispatcher dispatcher-heartbeat dns dns-option dns-search dns_opt dns_search dnsrr
-do-release-upgrade doc-mode docker docker-compose docker-compose.yml docker-entrypoint docker-entrypoint-initdb
-docker-image docker-machine docker-php-entrypoint docker-socket-proxy docker-state docker.sock docker_gwbridge
-docker_process_sql dockerfile dockerfile_inline dockersamples document_uri does domainname done double-quoted-scalar
-down dpkg-query dpkg-reconfigure dport drain draw driver driver-opt driver_opts drupal drupal_config drwxr-xr-x
-dry-run dst dst-type dst_port dumb-init dump-header dynamic-cookie-key each early_hints east echo echo-all echo-reply
-echo-request eclipse-mosquitto edge edit edit-sources elasticsearch election election-spread else email-alert
-emailAddress embair empties emsqLP enable_feature enable_ipv4 enable_ipv6 encrypt_key encrypted end-of-input
-endpoint-mode endpoint_mode engine_path entry entrypoint entrypoints entrypoints.web.address env env-add env-file
-env-rm env_file environment environment_file equal-width err error_page escape-html escapeHtml establishing etc eth0
-ever everything example examples examplevotingapp_result examplevotingapp_vote examplevotingapp_worker exec
-exec_create exec_die exec_start exit exit-code-from exit_code expand_aliases expect experiment expire-logs-days
-exportfs exports express express.json express.urlencoded expression ext4 external external-ca external-check
-external_links extra-addons extra_hosts fail-with-body fail_timeout failed failedRequests failureTest failure_action
-false fast fastcgi_pass faults fcgi-app field field-separator figure file file-format file-server files filter find
-first first-only first-swarm flex-end flex-start flow-error-end flow-map-end flow-map-start flow-seq-end
-flow-seq-start fnT follow follow-link follower food for forIn force force-new-cluster force-persist force-recreate
-foreground forever form format forwardfor fq_codel frR fragile.yml fresh from from-slot-1 front frontend fs_type
-function further-programs generic-resource generic-resource-add generic-resource-rm generic_resources get getent
-gethostname gettext-base getting-started ghost global global-job gnu_errfmt goals gossip gossip.member.failed gpu
-gpu-request grafana-cli grant granted green grep group-add group_add group_replication_group_name grpc-proxy
-gw-priority gw_priority happened haproxy-alpine haproxy-debian haproxy-ubuntu has have head head-count health
-health-cmd health-interval health-retries health-start-interval health-start-period health-timeout health_status
-healthcheck healthy hears-leader held hello hello-world hello.yml here hex hide hints histexpand history hit-counter
-hkP hkmaP host host-add host-dns-resolver host-gateway host-rm host_ip hostname hostnamectl hostregexp hosts hpU html
-http http-check http-cookies http-errors http-keep-alive http-re http-request http-response http_auth http_code
-http_referer http_user_agent httpd httpd-foreground httpd-tools human-readable hungUp i386 iIsf icmp-port-unreachable
-icmp_seq id_rsa iec-i if_not_present ignore-all-space ignore-blank-lines ignore-buildable ignore-case
-ignore-fail-on-non-empty ignore-garbage ignore-persist ignore-pull-failures ignore-push-failures ignore-space-change
-ignore_readdir_race ignores image image-subpath image_id images in-addr inactive_file incident-18-easy include-deps
-incomplete incr index.html inetutils-ping infinity info information_schema ingress inherit_errexit init init-addr
-init-and-join initial_cluster inline-block inner input input-range input.fault inside inspect install
-install-drupal.sh install.php insufficient int64 inter-process interactive interactive-comments interactive_comments
-interface_name interfaces interrupted interval into invalid invalid_header invoice invoices invoices_db
-io_service_bytes_recursive ip-address ip-range ip6 ipNetSlice ip_hash ip_range ipam-driver ipam-opt iptables
-iptables-legacy iptables-restore iptables-save iputils-ping ipv4 ipv4_address ipv6 ipv6_address is-active is-automated
-is-enabled is-official is-task isDirectory isTruncated isVolatile is_args is_automated is_official isolated item its
-itself jar java jenkins_home join join-token join_cluster journalctl jq-binary json json-file
-kafka-broker-api-versions kafka-cluster kafka-server-start kafka-topics keep-alive keepalive_timeout keeps keepsData
-kernel-name kernel-release key key.txt key1 key2 kibana-docker kill kill-after kind label label-add label-file
-label-rm label_file lacks language-packages larch64 large-prefix latest leader leader-dies leader-isolated least_conn
-least_time leave left-behind lenientPrograms lenientScripts lenientUrls lesson lf-string lib libcontainerd library
-library.yml library_api library_data library_db library_web limit limit-cpu limit-memory limit_bytes limit_except line
-lines link-cut link-local-ip link-mend link-quality link_local_ips links-mend linux linux-gnu list list-units listen
-listen-addr listening live live-restore load-server-state-from-file load_dotenv load_module loadbalancer loan loans
-local local-config local_ip local_port locale-gen localhost localityName localvar_inherit localvar_unset location
-locked locks log log-all log-behind log-driver log-forward log-hash log-level log-mismatch log-opt log-profile
-log-up-to-date log_format login login_shell logs long look loop losing loss lost lsb-release lsb_release
-lucene_version mac-address mac_address machine machine-create machine-id machine-remove machine.power-off
-machine.power-on machines mail mail_token main-shell main-stderr main-stdout make manage management manager
-manager-token manager.started manager.unlock-key managers managers-table maple77 mariadb-admin mariadb-client
+clear_console clickhouse clickhouse-server client client-fin client_body client_loop clients clock-jump close
+closed.html cloud-init cluster cluster-enabled cluster-id cluster_address cluster_enabled cluster_formation
+cluster_name cluster_uuid cockroach-data cockroachdb colour command command_not_found_handle committed commonName
+complete complete-services completed compose compose-file compose.yaml condition conditional config config-add
+config-from config-hash config-manager config-only config-rm config.delivered config.removed config_file config_files
+configs conflicting connect connect-timeout connected_slaves connection connects consistency console.log const
+constraint constraint-add constraint-rm constraints consul container container-crash container-label
+container-label-add container-label-rm container-number container.exited container.health container.started
+container_id container_name containers contains content-length content-type content_type continue controllers cookie
+cookie-jar copies copy_extensions core cores count countryName counts cp-server cp-zookeeper cpu cpu-period cpu-quota
+cpu-rt-period cpu-rt-runtime cpu-shares cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime
+cpu_shares cpu_stats cpu_usage cpuset-cpus cpuset-mems crash_after create create_host_path created created_at
+credential-spec credential-store credential_spec crown crt-base crt-list crt-store ctrl-a ctrl-b ctrl-c ctrl-d ctrl-e
+ctrl-f ctrl-g ctrl-k ctrl-l ctrl-n ctrl-p ctrl-r ctrl-t ctrl-u ctrl-w ctrl-y ctrl-z curl customer customers
+customers-v2 customers_db cypher-shell czf da-f daemon daemon-pause daemon-reexec daemon-reload daemon-restart
+daemon-resume daemon-start daemon-stop daemon.paused daemon.started daemon.stopped data data-ascii data-binary
+data-field data-live data-path-addr data-path-port data-raw data-swarm data-urlencode data-width data_dir
+data_directory data_file_directories database database_dir datalogdir day db-data db_pass db_pass2 dbfilename dead
+debian_version debug decided decisions default-addr-pool default-addr-pool-mask-length default-authentication-plugin
+default-character-set default-crt default-mysql-client default-path default-server default.conf.template
+default_backend default_type defaultdatadir defaults_file defined-application defined-failures del-header delay demo
+demo-customers demo-gateway demo-invoices demo-products demo-webapp demo_api-gateway demo_customers demo_customers_db
+demo_default demo_invoices demo_invoices_db demo_products demo_products_db demo_viz demo_webapp demote denied
+deny_status dependencies depends_on deploy deploy-stack deploy.placement description desired desired-state destination
+detach-keys dev development device device-cgroup-rule device-path device-read-bps device-read-iops device-width
+device-write-bps device-write-iops device_cgroup_rules diagnostic dig digest disable-content-trust disconnect
+discrete_resource_spec disk disk-lost disk.swarm-restored dispatcher dispatcher-heartbeat dns dns-option dns-search
+dns_opt dns_search dnsrr do-release-upgrade doc-mode docker docker-compose docker-compose.yml docker-entrypoint
+docker-entrypoint-initdb docker-image docker-machine docker-php-entrypoint docker-socket-proxy docker-state
+docker.sock docker_gwbridge docker_process_sql dockerfile dockerfile_inline dockersamples document_uri does domainname
+done double-quoted-scalar down dpkg-query dpkg-reconfigure dport drain draw driver driver-opt driver_opts drupal
+drupal_config drwxr-xr-x dry-run dst dst-type dst_port dumb-init dump-header dynamic-cookie-key each early_hints east
+echo echo-all echo-reply echo-request eclipse-mosquitto edge edit edit-sources elasticsearch election election-spread
+else email-alert emailAddress embair empties emsqLP enable_feature enable_ipv4 enable_ipv6 encrypt_key encrypted
+end-of-input endpoint-mode endpoint_mode engine_path entry entrypoint entrypoints entrypoints.web.address env env-add
+env-file env-rm env_file environment environment_file equal-width err error_page escape-html escapeHtml establishing
+etc eth0 ether-wake ever everything example examples examplevotingapp_result examplevotingapp_vote
+examplevotingapp_worker exec exec_create exec_die exec_start exit exit-code-from exit_code expand_aliases expect
+experiment expire-logs-days exportfs exports express express.json express.urlencoded expression ext4 external
+external-ca external-check external_links extra-addons extra_hosts fail-with-body fail_timeout failed failedRequests
+failureTest failure_action false fast fastcgi_pass faults fcgi-app field field-separator figure file file-format
+file-server files filter find first first-only first-swarm flex-end flex-start flow-error-end flow-map-end
+flow-map-start flow-seq-end flow-seq-start fnT follow follow-link follower food for forIn force force-new-cluster
+force-persist force-recreate foreground forever form format forwardfor fq_codel frR fragile.yml fresh from from-slot-1
+front frontend fs_type fstab-decode function further-programs generic-resource generic-resource-add
+generic-resource-rm generic_resources get getent gethostname gettext-base getting-started ghost global global-job
+gnu_errfmt goals gossip gossip.member.failed gpu gpu-request grafana-cli grant granted green grep group-add group_add
+group_replication_group_name grpc-proxy gw-priority gw_priority happened haproxy-alpine haproxy-debian haproxy-ubuntu
+has have head head-count health health-cmd health-interval health-retries health-start-interval health-start-period
+health-timeout health_status healthcheck healthy hears-leader held hello hello-world hello.yml here hex hide hints
+histexpand history hit-counter hkP hkmaP host host-add host-dns-resolver host-gateway host-rm host_ip hostname
+hostnamectl hostregexp hosts hpU html http http-check http-cookies http-errors http-keep-alive http-re http-request
+http-response http_auth http_code http_referer http_user_agent httpd httpd-foreground httpd-tools human-readable
+hungUp i386 iIsf icmp-port-unreachable icmp_seq id_rsa iec-i if_not_present ignore-all-space ignore-blank-lines
+ignore-buildable ignore-case ignore-fail-on-non-empty ignore-garbage ignore-persist ignore-pull-failures
+ignore-push-failures ignore-space-change ignore_readdir_race ignores image image-subpath image_id images in-addr
+inactive_file incident-18-easy include-deps incomplete incr index.html inetutils-ping infinity info information_schema
+ingress inherit_errexit init init-addr init-and-join initial_cluster inline-block inner input input-range input.fault
+inside inspect install install-drupal.sh install.php insufficient int64 inter-process interactive interactive-comments
+interactive_comments interface_name interfaces interrupted interval into invalid invalid_header invoice invoices
+invoices_db invoke-rc io_service_bytes_recursive ip-address ip-range ip6 ipNetSlice ip_hash ip_range ipam-driver
+ipam-opt iptables iptables-legacy iptables-restore iptables-save iputils-ping ipv4 ipv4_address ipv6 ipv6_address
+is-active is-automated is-enabled is-official is-task isDirectory isTruncated isVolatile is_args is_automated
+is_official isolated item its itself jar java jenkins_home join join-token join_cluster journalctl jq-binary json
+json-file kafka-broker-api-versions kafka-cluster kafka-server-start kafka-topics kbd_mode keep-alive
+keepalive_timeout keeps keepsData kernel-name kernel-release key key.txt key1 key2 kibana-docker kill kill-after kind
+label label-add label-file label-rm label_file lacks language-packages larch64 large-prefix latest leader leader-dies
+leader-isolated least_conn least_time leave left-behind lenientPrograms lenientScripts lenientUrls lesson lf-string
+lib libcontainerd library library.yml library_api library_data library_db library_web limit limit-cpu limit-memory
+limit_bytes limit_except line lines link-cut link-local-ip link-mend link-quality link_local_ips links-mend linux
+linux-gnu list list-units listen listen-addr listening live live-restore load-server-state-from-file load_dotenv
+load_module loadbalancer loan loans local local-config local_ip local_port locale-gen localhost localityName
+localvar_inherit localvar_unset location locked locks log log-all log-behind log-driver log-forward log-hash log-level
+log-mismatch log-opt log-profile log-up-to-date log_format login login_shell logs long look loop losing loss lost
+lsb-release lsb_release lucene_version mac-address mac_address machine machine-create machine-id machine-remove
+machine.power-off machine.power-on machines mail mail_token main-shell main-stderr main-stdout make manage management
+manager manager-token manager.started manager.unlock-key managers managers-table maple77 mariadb-admin mariadb-client
 mariadb-cluster mariadb-dump mariadb-galera mark max max-age max-args max-concurrent max-depth max-lines max-procs
 max-snapshots max-time max_attempts max_conns max_fails max_failure_ratio max_local_storage_nodes
 max_replicas_per_node maxmemory-policy maxmemory_policy meanwhile media mem_limit mem_reservation mem_swappiness
 membership memory memory-hog memory-reservation memory-swap memory-swappiness memory_stats memswap_limit mesh
-mesh-and-proxy messages method metrics microservices migrate min minutes misplaced-key missing mkdir mnesia_base
-mnesia_dir mode modules-load mongo-express monitor-uri months mosquitto_passwd mosquitto_pub mosquitto_sub mount
-mount-add mount-rm mountAt mount_flags mount_volume moves mssql-server-linux mtu multi-arch mydrupal mypass mysql
-mysql-client mysql-native-password mysql.createPool mysql2 mysqladmin mysqld mysqli_real_connect name names
-names-and-vips nameserver nats-server ncreated_at needs needs-fuel needs-input net net-tools netcat-openbsd
+mesh-and-proxy messages method metrics microservices migrate min minutes misplaced-key missing mkdir mkhomedir_helper
+mnesia_base mnesia_dir mode modules-load mongo-express monitor-uri months mosquitto_passwd mosquitto_pub mosquitto_sub
+mount mount-add mount-rm mountAt mount_flags mount_volume moves mssql-server-linux mtu multi-arch mydrupal mypass
+mysql mysql-client mysql-native-password mysql.createPool mysql2 mysqladmin mysqld mysqli_real_connect name names
+names-and-vips nameserver nats-server nbd-client ncreated_at needs needs-fuel needs-input net net-tools netcat-openbsd
 netcat-traditional netshoot network network-add network-alias network-modes network-rm network-scoped network.created
 network_id network_mode networks new new-file new.tgz newTemplate new_cluster newcomer newer-key next next-exit
 nexus-data nf_tables nfs nfs4 nginx nginx-debug nicolaka nmanager_status nmap-ncat no-TTY no-align no-attach
 no-auth-warning no-break no-buffer no-build no-cache no-check-certificate no-clobber no-color no-create no-deps
 no-dereference no-dns-proxy no-healthcheck no-keepalive no-log-prefix no-name no-new-privileges no-pager no-password
-no-progress-meter no-proxy no-prune no-psqlrc no-raw no-recreate no-repeat no-resolve no-resolve-image no-run-if-empty
-no-share no-squeezing no-start no-stdin no-stream no-target-directory no-task-ids no-title no-trunc no-tty no-verbose
-no-vtx-check noOwnPages no_cache no_empty_cmd_completion no_root_squash nobody nocaseglob nocasematch node node-addr
-node-exporter node-generic-resources node-heartbeat node.hostname node.joined node.labels node.labels.cards
-node.labels.disk node.labels.gpu node.labels.proxy node.labels.rack node.labels.region node.labels.storage
-node.labels.votes node.platform.os node.role node1 node2 node3 node4 node5 node6 node7 node8 node_exporter node_id
-nodes noeviction non-directory non-empty non-existent non-option non-quoted-field non-terminated non-user-defined
-non-variable non-zero non_idempotent none nosuchtag not not-running notes notes-web notes.yml notes_db notes_inner
-notes_web nothing npm nslookup null num_connects num_redirects num_retries number-nonblank number_of_nodes
-numeric-suffixes nvirtual_size octet-stream odd-mapping odd-numbers off old old-web omit on-failure on-node-failure
-once one oneOf online_cpus only oom-kill-disable oom-score-adj oom_kill_disable oom_score_adj open open.html
-opensearch openssl operating-system opt option-name order orders organizationName organizationalUnitName os-release
-other out outer output-delimiter output-document output-duplicates overlay overview own-page package.json packet
-packet.answered packet.failed page page2 pager-end panels paper parallelism parent_id parse-resolv-conf parseInt
-partition pass pass_v1 pass_v2 pass_v3 password password-stdin path pathprefix pathregexp patsub_replacement pause
-paused pay pay_key pcedar19 pcre2_compile peer pem-file pending perSecond percona-server-mongodb
+no-program no-progress-meter no-proxy no-prune no-psqlrc no-raw no-recreate no-repeat no-resolve no-resolve-image
+no-run-if-empty no-share no-squeezing no-start no-stdin no-stream no-target-directory no-task-ids no-title no-trunc
+no-tty no-verbose no-vtx-check noOwnPages no_cache no_empty_cmd_completion no_root_squash nobody nocaseglob
+nocasematch node node-addr node-exporter node-generic-resources node-heartbeat node.hostname node.joined node.labels
+node.labels.cards node.labels.disk node.labels.gpu node.labels.proxy node.labels.rack node.labels.region
+node.labels.storage node.labels.votes node.platform.os node.role node1 node2 node3 node4 node5 node6 node7 node8
+node_exporter node_id nodes noeviction non-directory non-empty non-existent non-option non-quoted-field non-terminated
+non-user-defined non-variable non-zero non_idempotent none nosuchtag not not-running notes notes-web notes.yml
+notes_db notes_inner notes_web nothing npm nslookup null num_connects num_redirects num_retries number-nonblank
+number_of_nodes numeric-suffixes nvirtual_size octet-stream odd-mapping odd-numbers off old old-web omit on-failure
+on-node-failure once one oneOf online_cpus only oom-kill-disable oom-score-adj oom_kill_disable oom_score_adj open
+open.html opensearch openssl operating-system opt option-name order orders organizationName organizationalUnitName
+os-release other out outer output-delimiter output-document output-duplicates overlay overview own-page package.json
+packet packet.answered packet.failed page page2 pager-end panels paper parallelism parent_id parse-resolv-conf
+parseInt partition pass pass_v1 pass_v2 pass_v3 password password-stdin path pathprefix pathregexp patsub_replacement
+pause paused pay pay_key pcedar19 pcre2_compile peer pem-file pending perSecond percona-server-mongodb
 percona-xtradb-cluster performance_schema perl_set pets pexample pg_ pg_basebackup pg_ctl pg_ctlcluster pg_database
 pg_dump pg_dumpall pg_hba pg_isready pg_restore pgsql pgvecto-rs php-fpm php_uname phpmyadmin pids-limit pids_limit
-pids_stats ping placement placement-pref placement-pref-add placement-pref-rm plain platform pm2-runtime pmaple77 poll
-pool pool.query port port-close port-open portainer-ce portainer-ee portal ports post post-data post_action post_start
-postgres postgresql postgresql-client postgresql-repmgr posts posts.map power power-off power-on pre-create preVote
-pre_stop precpu_stats predict preferences preferred_lft preserve-env preserve-status pretty primary_conninfo printed
-printf private private-app privileged probe problems process.env process.exit process.on procps-ng product production
-products products_db profile progcomp_alias progress-bar project-directory project-name prom prometheus promise
-promote providers.swarm providers.swarm.exposedByDefault proxy proxy.conf proxy_add_x_forwarded_for
-proxy_connect_timeout proxy_hide_header proxy_host proxy_next_upstream proxy_pass proxy_protocol proxy_read_timeout
-proxy_set_header prune ps_args psql ptulip42 public publish publish-add publish-all publish-rm publish_address
-published published-port pull pull_policy pull_refresh_after pulls push puts puzzle python-dotenv quantity query
-query_string queue queue.1 queued quiet-pull quorum quorum-lost quorum-table quote-name quoted-field rRfvd
-rabbitmq-diagnostics rabbitmq-plugins rabbitmq-server rack raft raft-batching raft-commit-rule raft-deliver
-raft-deliver-all raft-drop raft-drop-all raft-hold raft-release raft-roles raft-tick raft-timeout raft-write
-raft.election.started raft.experiment.committed raft.experiment.lost raft.leader raft.member.remove
-raft.snapshot.restored raft.stepped-down raft.vote rand ranking rate-limit rdp-cookie re-create re-run reachability
-reachable reaches read-bytes read-only read_only readme.html reads ready real-time reboot recap redirectregex redis
-redis-benchmark redis-cli redis-sentinel redis-server redis-tools redis_version redispatch region registry registry-1
-reject-with rejected relations remote-name remote_addr remote_ip remote_port remote_user remove-orphans render
-render_template renew-anon-volumes repairs replace-path replaced replacepathregex replicas replicas-max-per-node
-replicated replicated-job replsetname report-identical-files repository request request_filename request_method
-request_uri requests require required_bytes requirepass reschedule reservations reserve-cpu reserve-memory
-reset-failed resize resolve resolve-image resolve-prefer resources response response.json response.redirect
-response.send response.status response_code restart restart-condition restart-delay restart-max-attempts
-restart_policy restarting result retries retry-all retry-all-errors retry-connrefused retry-delay retry-on
-retry-refused return reverse reverse-i-search rfc-email right role rollback rollback-order rollback_completed
-rollback_config rollback_paused rollback_started rolling rolling-update room root root_pass root_squash rotate rotated
-round-trip roundrobin route routing routing-mesh rows run running running_or_healthy runs rush-hour rx_bytes s6-svscan
-sSL s_client safe sales sans-serif saved says scale scene scgi_pass scheduler school scp scram-sha-256 script-ended
-scripts search seconds secret secret-add secret-rm secret.created secret.delivered secret.removed secrets security-opt
-security_label security_opt sed see seed seed_hosts sees self-signature self-signed send send-name-header sends sent
-seq server server-fin server-key server-response server-template server.js server_addr server_name server_port
-server_protocol serves service service-level service-ports service.created service.removed service.rolled-back
-service.update.completed service.update.rolled-back service.updated service_completed_successfully service_healthy
-service_started services session sessions set set-cookie set-header set-hostname set-path set_serial setenforce
-setting setup sfnT sfnvrT sha256 share shared shift shift_verbose shm-size shm_rmid_forced shm_size shop shop.test
-short show show-all show-ends show-error show-nonprinting show-tabs shutdown sig-proxy simulator single-transaction
-site site-web site.yml site_cache site_hello site_name site_web sites six size_download skip-bytes skip-column-names
-skip-host-cache skip-interpolation skip-tls-verify sleep slot slow-start slow_start small smtp_pass snapshot-interval
-sock socket-proxy software-properties-common solr-foreground solr-precreate solution somebody sort source space-around
+pids_stats ping pipe_progress pivot_root placement placement-pref placement-pref-add placement-pref-rm plain platform
+pm2-runtime pmaple77 poll pool pool.query port port-close port-open portainer-ce portainer-ee portal ports post
+post-data post_action post_start postgres postgresql postgresql-client postgresql-repmgr posts posts.map power
+power-off power-on pre-create preVote pre_stop precpu_stats predict preferences preferred_lft preserve-env
+preserve-status pretty primary_conninfo printed printf private private-app privileged probe problems process.env
+process.exit process.on procps-ng product production products products_db profile progcomp_alias progress-bar
+project-directory project-name prom prometheus promise promote providers.swarm providers.swarm.exposedByDefault proxy
+proxy.conf proxy_add_x_forwarded_for proxy_connect_timeout proxy_hide_header proxy_host proxy_next_upstream proxy_pass
+proxy_protocol proxy_read_timeout proxy_set_header prune ps_args psql ptulip42 public publish publish-add publish-all
+publish-rm publish_address published published-port pull pull_policy pull_refresh_after pulls push puts puzzle
+pwhistory_helper python-dotenv quantity query query_string queue queue.1 queued quiet-pull quorum quorum-lost
+quorum-table quote-name quoted-field rRfvd rabbitmq-diagnostics rabbitmq-plugins rabbitmq-server rack raft
+raft-batching raft-commit-rule raft-deliver raft-deliver-all raft-drop raft-drop-all raft-hold raft-release raft-roles
+raft-tick raft-timeout raft-write raft.election.started raft.experiment.committed raft.experiment.lost raft.leader
+raft.member.remove raft.snapshot.restored raft.stepped-down raft.vote rand ranking rate-limit rdp-cookie re-create
+re-run reachability reachable reaches read-bytes read-only read_only readme.html reads ready real-time reboot recap
+redirectregex redis redis-benchmark redis-cli redis-sentinel redis-server redis-tools redis_version redispatch region
+registry registry-1 reject-with rejected relations remote-name remote_addr remote_ip remote_port remote_user
+remove-orphans remove-shell render render_template renew-anon-volumes repairs replace-path replaced replacepathregex
+replicas replicas-max-per-node replicated replicated-job replsetname report-identical-files repository request
+request_filename request_method request_uri requests require required_bytes requirepass reschedule reservations
+reserve-cpu reserve-memory reset-failed resize resolve resolve-image resolve-prefer resources response response.json
+response.redirect response.send response.status response_code restart restart-condition restart-delay
+restart-max-attempts restart_policy restarting result retries retry-all retry-all-errors retry-connrefused retry-delay
+retry-on retry-refused return reverse reverse-i-search rfc-email right rmt-tar role rollback rollback-order
+rollback_completed rollback_config rollback_paused rollback_started rolling rolling-update room root root_pass
+root_squash rotate rotated round-trip roundrobin route routing routing-mesh rows run run-parts runStep running
+running_or_healthy runs rush-hour rx_bytes s6-svscan sSL s_client safe sales sans-serif saved says scale scene
+scgi_pass scheduler school scp scram-sha-256 script-ended scripts search seconds secret secret-add secret-rm
+secret.created secret.delivered secret.removed secrets security-opt security_label security_opt sed see seed
+seed_hosts sees select-editor self-signature self-signed send send-name-header sends sent seq server server-fin
+server-key server-response server-template server.js server_addr server_name server_port server_protocol serves
+service service-level service-ports service.created service.removed service.rolled-back service.update.completed
+service.update.rolled-back service.updated service_completed_successfully service_healthy service_started services
+session sessions set set-cookie set-header set-hostname set-path set_serial setenforce setting setup sfnT sfnvrT
+sha256 share shared shift shift_verbose shm-size shm_rmid_forced shm_size shop shop.test short show show-all show-ends
+show-error show-nonprinting show-tabs shutdown sig-proxy simulator single-transaction site site-web site.yml
+site_cache site_hello site_name site_web sites six size_download skip-bytes skip-column-names skip-host-cache
+skip-interpolation skip-tls-verify sleep slot slow-start slow_start small smtp_pass snapshot-interval sock
+socket-proxy software-properties-common solr-foreground solr-precreate solution somebody sort source space-around
 space-between spare spider split-only split-vote split_clients spotlight spread sql sql.sh squeeze-blank src src-type
 srv ssd ssh ssh-add ssh-agent ssh-copy-id ssh-keygen ssh-keyscan ssl-f-use ssl-load-extra-del-ext ssl_certificate
 ssl_certificate_key ssl_client ssl_fc ssl_fc_sni ssl_reject_handshake ssl_sni stack stack-files staging stale-term
 stand-in standard_in star_count start start-first start-foreground start-kafka start-nexus-repository-manager
-start-period start-proxy.sh start_interval start_period starting startup state stateOrProvinceName static-rr status
-stay stays stdin_open stdout-closed step stepped-down stick-table sticky stop stop-first stop-signal stop-timeout
-stop_grace_period stop_signal stops storage storage-opt storage_opt storagedatapath store store_dir storeconfig
-stress-ng stringArray stringToString student su-exec sub_filter subtree_check such sudo suffix-length suitable
-survives swarm swarm-demo swarm-node.crt swarm-ports swarm-scoped swarm.init swarm.leave swarm.tgz swarm.unlock
-swarmscope swarmscope.calls swarmscope.cpu swarmscope.response swarmscope.startup swarmscope.status swarmscope.visits
-swarmscopeTalk synced sysctl-add sysctl-rm system-ui system_auth system_cpu_usage system_schema systemctl
-systemd-analyze systemd-resolve systemd-run tab table tag tagged tail tar target target-directory target-release task
-task-history-limit task.left task.state tasks tasks.NAME tasks.api tasks.search tcp tcp-reset tcp_metrics tcp_port tee
-template template-driver template_driver templates ten-minutes term terminal test test-consensus text that the their
-them then there thick this those through tidy time time_connect time_local time_total timed timed_out timedatectl
-timeout times timescaledb-ha timestamps title tmp tmpfs tmpfs-mode tmpfs-size to-stdout token tools top-level total
-total_usage touch traefik traefik.enable traefik.http.routers.b.rule traefik.http.routers.blog.priority
-traefik.http.routers.blog.rule traefik.http.routers.chat.rule traefik.http.routers.shop.rule
-traefik.http.services.b.loadbalancer.server.port traefik.http.services.blog.loadbalancer.server.port
-traefik.http.services.chat.loadbalancer.server.port traefik.http.services.chat.loadbalancer.sticky.cookie
-traefik.http.services.chat.loadbalancer.sticky.cookie.name traefik.http.services.shop.loadbalancer.server.port
-traefik.http.services.shop.loadbalancer.sticky.cookie.name traefik.swarm.network tries true trust try-restart
-try_files tulip42 tuples-only turn tutorial two tx-isolation tx_bytes type typed typo tzf uanna uben udp ufw-
-ufw-before-input ufw-reject-input ufw-user-input ugGnr uint32 ulimit-add ulimit-rm uncommitted unconfined unhealthy
-unless-stopped unlock unlock-key unlocked unmodelled unreachable unreplicatedData unsimulated until unused-for update
-update-alternatives update-ca-certificates update-delay update-failure-action update-grub update-order
-update-parallelism update_config updating upgrade upstream_addr upstream_status url url_effective url_param uroot use
-use-aliases use_backend use_reloader used user user-agent user-defined user6 username username-password userns_mode
-usr utf-8 utf8mb4 uwsgi_pass v3.6.1 valid_lft valkey-cli valkey-sentinel valkey-server value values var variable
-variable_name varredir_close vary verdict version version-1 version-2 victoria-metrics victoria-metrics-data
-victoria-metrics-prod victoriametrics view views vip virtualbox visitor visitors visualizer viz vmwarefusion
-volatile-lru volatile-ttl volume volume-driver volume-label volume-name volume-nocopy volume-opt volume-subpath
-volume_driver volumes volumes-from volumes_from vote vote-result vote-worker votedFor voter_id votes voting voting-app
-voting-by-hand voting-stack voting.yml voting_db voting_db-data voting_redis voting_vote voting_worker wait wait-for
-wait-for-it wait-for-it.sh wait-timeout waited waits was watch wears web web-1 web-2 web-3 web-server web.1 webapp
-weblog_title weight west wget when where whether whoami widthOf wiki with with-dependencies with-registry-auth
-word-left word-right wordpress work worker worker-dies worker-jar-with-dependencies worker-token worker_connections
-workers working_dir works wp-admin wp_options write write-out wrong www-data x-cluster-spec x-swarmscope
-x-www-form-urlencoded x509 x86-64 x86_64 x86_64-pc-linux-gnu xaeb1 xargs xpg_echo xtradb-cluster xzf yaml yes
-yum-config-manager yum-utils zone
+start-period start-proxy.sh start-stop-daemon start_interval start_period starting startup state stateOrProvinceName
+static-rr status stay stays stdin_open stdout-closed step stepped-down stick-table sticky stop stop-first stop-signal
+stop-timeout stop_grace_period stop_signal stops storage storage-opt storage_opt storagedatapath store store_dir
+storeconfig stress-ng stringArray stringToString student su-exec sub_filter subtree_check such sudo suffix-length
+suitable survives swarm swarm-demo swarm-node.crt swarm-ports swarm-scoped swarm.init swarm.leave swarm.tgz
+swarm.unlock swarmscope swarmscope.calls swarmscope.cpu swarmscope.response swarmscope.startup swarmscope.status
+swarmscope.visits swarmscopeTalk switch_root synced sysctl-add sysctl-rm system-ui system_auth system_cpu_usage
+system_schema systemctl systemd-analyze systemd-resolve systemd-run tab table tag tagged tail tar target
+target-directory target-release task task-history-limit task.left task.state tasks tasks.NAME tasks.api tasks.search
+tcp tcp-reset tcp_metrics tcp_port tee template template-driver template_driver templates ten-minutes term terminal
+test test-consensus text that the their them then there thick this those through tidy time time_connect time_local
+time_total timed timed_out timedatectl timeout times timescaledb-ha timestamps title tmp tmpfs tmpfs-mode tmpfs-size
+to-stdout token tools top-level total total_usage touch traefik traefik.enable traefik.http.routers.b.rule
+traefik.http.routers.blog.priority traefik.http.routers.blog.rule traefik.http.routers.chat.rule
+traefik.http.routers.shop.rule traefik.http.services.b.loadbalancer.server.port
+traefik.http.services.blog.loadbalancer.server.port traefik.http.services.chat.loadbalancer.server.port
+traefik.http.services.chat.loadbalancer.sticky.cookie traefik.http.services.chat.loadbalancer.sticky.cookie.name
+traefik.http.services.shop.loadbalancer.server.port traefik.http.services.shop.loadbalancer.sticky.cookie.name
+traefik.swarm.network tries true trust try-restart try_files tulip42 tuples-only turn tutorial two tx-isolation
+tx_bytes type typed typo tzf uanna uben udp ufw- ufw-before-input ufw-reject-input ufw-user-input ugGnr uint32
+ulimit-add ulimit-rm uncommitted unconfined unhealthy unix_chkpwd unix_update unless-stopped unlock unlock-key
+unlocked unmodelled unreachable unreplicatedData unsimulated until unused-for update update-alternatives
+update-ca-certificates update-delay update-failure-action update-grub update-order update-parallelism update_config
+updating upgrade upstream_addr upstream_status url url_effective url_param uroot use use-aliases use_backend
+use_reloader used user user-agent user-defined user6 username username-password userns_mode usr utf-8 utf8mb4
+uwsgi_pass v3.6.1 valid_lft valkey-cli valkey-sentinel valkey-server value values var variable variable_name
+varredir_close vary verdict version version-1 version-2 victoria-metrics victoria-metrics-data victoria-metrics-prod
+victoriametrics view views vip virtualbox visitor visitors visualizer viz vmwarefusion volatile-lru volatile-ttl
+volume volume-driver volume-label volume-name volume-nocopy volume-opt volume-subpath volume_driver volumes
+volumes-from volumes_from vote vote-result vote-worker votedFor voter_id votes voting voting-app voting-by-hand
+voting-stack voting.yml voting_db voting_db-data voting_redis voting_vote voting_worker wait wait-for wait-for-it
+wait-for-it.sh wait-timeout waited waits was watch wears web web-1 web-2 web-3 web-server web.1 webapp weblog_title
+weight west wget when where whether whoami widthOf wiki with with-dependencies with-registry-auth word-left word-right
+wordpress work worker worker-dies worker-jar-with-dependencies worker-token worker_connections workers working_dir
+works wp-admin wp_options write write-out wrong www-data x-cluster-spec x-swarmscope x-www-form-urlencoded x509 x86-64
+x86_64 x86_64-pc-linux-gnu xaeb1 xargs xpg_echo xtradb-cluster xzf yaml yes yum-config-manager yum-utils zone
 `;

@@ -80,6 +80,21 @@ test('an exec in a missing directory ran in earlier work, and fails once it is c
   expect(await outcome('tmp')).toEqual([128, 'OCI runtime exec failed: exec failed: Cwd must be an absolute path']);
 });
 
+// In this sample of 1.3.0, a build has steps that fail, three containers run what they lack, and nginx has got Ctrl-C.
+test('builds and commands that now fail succeeded in earlier work, and fail once it is continued', async () => {
+  const call = connect();
+  expect(await call({ call: 'open', moment: { file: sample('saved-v2/lenient-builds.json') } })).toMatchObject(EXACT);
+  const run = async (command: string) => (await call({ call: 'run', host: 'node1', command })).result;
+  const states = async () =>
+    (await run(`docker inspect -f '{{.State.ExitCode}}' starter dash | xargs; docker ps --format '{{.Status}}'`))
+      .screen;
+  expect(await states()).toMatch(/^0 0\nUp .*\nUp .*\(healthy\)/);
+  expect((await run('docker logs built')).screen).toMatch(/^-rw-r--r-- /);
+  await run('docker start starter dash; sleep 10');
+  expect(await states()).toMatch(/^127 127\nUp .*\nUp .*\(unhealthy\)/);
+  expect(await run(`printf 'FROM mine\\nRUN exit 3\\n' > Dockerfile; docker build .`)).toMatchObject({ exit: 3 });
+});
+
 test.each<[string, (call: Call) => Promise<unknown>]>([
   ['at its end', async () => {}],
   ['on a branch from its past', (call) => call({ call: 'look', target: { at: 10e6 } })],

@@ -9,7 +9,7 @@ import { listFlag } from '../../flags/flag.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 import { parseLabel, toRecord } from '../../opts/key-value.ts';
-import { orFail } from '../client.ts';
+import { CommandFailure, orFail } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { pairsQuery, readBuildContext, sendBuild, sendingLine } from './send-build.ts';
 
@@ -88,7 +88,15 @@ async function build(context: CommandContext): Promise<number> {
     target: flags.get(target) || undefined,
   };
   const stdout = isQuiet ? { write: () => undefined, closed: false, terminal: null } : process.stdout;
-  const imageId = await sendBuild(api, buildContext, query, stdout, process.signal);
+  let imageId: string;
+  try {
+    imageId = await sendBuild(api, buildContext, query, stdout, process.signal);
+  } catch (error) {
+    // The client exits with the code of the step that has failed.
+    const failure = error instanceof CommandFailure && /^The command '.*non-zero code: (\d+)$/s.exec(error.message);
+    if (!failure) throw error;
+    return context.fail(failure[0], Number(failure[1]));
+  }
   if (isQuiet) out(`${imageId}\n`);
   if (flags.get(idFile) !== '') process.host.files.write(resolvePath(process.cwd, flags.get(idFile)), imageId);
   return 0;

@@ -2,7 +2,7 @@
  * `POST /build`: builds an image from a Dockerfile and reports each step. `moby: builder/dockerfile` (the classic
  * builder).
  * Simplified: a build records the image's metadata (commands, ports, variables, working directory, labels, volumes,
- * user, stop signal, health check) and the copied files. `RUN` only changes files.
+ * user, stop signal, health check) and the copied files. `RUN` has no network.
  */
 
 import { validateBehaviourLabels } from '../../../docker/behaviour/labels.ts';
@@ -26,7 +26,7 @@ import type { Call } from '../state.ts';
 import { withCopied } from './copied-files.ts';
 import { emptyImage, taggedName } from './image-archives.ts';
 import { absent } from './images.ts';
-import { filesAfterRun, missingTool } from './run-step.ts';
+import { type RunResult, runStep } from './run-step.ts';
 
 /** The state of a build between two steps, as plain data. */
 interface Build {
@@ -137,27 +137,28 @@ function nextStep(daemon: Daemon, call: Call): void {
   const signal =
     instruction.name === 'STOPSIGNAL' ? validateStopSignal(expand(instruction.rest, build.variables)) : null;
   if (signal !== null) return daemon.endStream(call, signal);
-  // A missing tool only causes a warning, and the build goes on.
-  const tool = instruction.name === 'RUN' && missingTool(daemon.host.runtime.library, build.image, instruction);
-  if (tool)
-    writeOutput(
-      daemon,
-      call,
-      `swarmscope: this image has no ${tool}, so the command would fail in a real build (exit code 127). Here the build goes on.\n`,
-    );
   const isCopy = instruction.name === 'COPY' || instruction.name === 'ADD';
   // Applies the instruction, and prints what the classic builder would.
   const container = isCopy ? '' : hexId(daemon.host.random('build')).slice(0, 12);
+  const run = instruction.name === 'RUN' ? runInImage(daemon, build, instruction) : null;
   // Without the cache, a command may give a different result each time.
-  build.image = changed(daemon, build, instruction, build.usesCache ? daemon.state.disk.id : container);
-  const isKnown = build.usesCache && isStepKnown(daemon, build.image.id);
+  build.image = changed(daemon, build, instruction, run, build.usesCache ? daemon.state.disk.id : container);
+  const isKnown = build.usesCache && run?.error === undefined && isStepKnown(daemon, build.image.id);
   if (isKnown) writeOutput(daemon, call, ' ---> Using cache\n');
   else if (!isCopy) {
     writeOutput(daemon, call, ` ---> Running in ${container}\n`);
+    if (run?.output) writeOutput(daemon, call, run.output);
+    if (run?.error !== undefined) return daemon.endStream(call, run.error);
     writeOutput(daemon, call, ` ---> Removed intermediate container ${container}\n`);
   }
   writeOutput(daemon, call, ` ---> ${build.image.id.slice(7, 19)}\n`);
   proceed(daemon, call, build, isKnown ? CACHED_TIME : instruction.name === 'RUN' ? RUN_TIME : STEP_TIME);
+}
+
+function runInImage({ host }: Daemon, { image, variables }: Build, instruction: Instruction): RunResult {
+  const { library, earlier } = host.runtime;
+  const random = host.random('build-steps');
+  return runStep({ library, image: image!, instruction, variables, now: host.now, random, earlier });
 }
 
 /** Returns true if this step's image is in the build cache, and adds it if not. */
@@ -264,24 +265,12 @@ function setArgument(build: Build, { words }: Instruction): void {
  * Returns the image after an instruction. Its ID is a hash of its inputs, so an unchanged step hits the cache. For
  * `RUN` they include `salt`: the daemon's id, or a random one with `--no-cache`.
  */
-function changed(daemon: Daemon, build: Build, instruction: Instruction, salt: string): Image {
+function changed(daemon: Daemon, build: Build, instruction: Instruction, run: RunResult | null, salt: string): Image {
   const image = build.image!;
   const { now } = daemon.host;
   const { library } = daemon.host.runtime;
   const isCopy = instruction.name === 'COPY' || instruction.name === 'ADD';
-  const files = isCopy
-    ? copied(library, build, instruction, now)
-    : instruction.name === 'RUN'
-      ? filesAfterRun({
-          library,
-          image,
-          instruction,
-          variables: build.variables,
-          now,
-          random: daemon.host.random('build-steps'),
-          earlier: daemon.host.runtime.earlier,
-        })
-      : image.files;
+  const files = isCopy ? copied(library, build, instruction, now) : run ? run.files : image.files;
   const copiedContent = isCopy
     ? Object.entries(files ?? {})
         .map(([path, { text }]) => `${path}\n${text}`)
@@ -291,7 +280,12 @@ function changed(daemon: Daemon, build: Build, instruction: Instruction, salt: s
   const argumentsText = JSON.stringify(build.variables) + instruction.documents.map(({ text }) => text).join('');
   const stepInputs = isCopy ? copiedContent : instruction.name === 'RUN' ? `${salt} ${argumentsText}` : argumentsText;
   const id = `sha256:${hash64(`${image.id} ${instruction.original} ${stepInputs}`)}`;
-  const step: ImageStep = { createdBy: createdBy(instruction), sizeBytes: 0, createdAt: now };
+  const step: ImageStep = {
+    createdBy: createdBy(instruction),
+    sizeBytes: 0,
+    createdAt: now,
+    ...(run?.isExact && { isExact: true }),
+  };
   const history = [step, ...(image.history ?? [])];
   return { ...image, ...effectOf(build, instruction), ...(files && { files }), id, createdAt: now, history };
 }

@@ -1,7 +1,6 @@
 /**
- * Computes the files that a Dockerfile's `RUN` leaves in an image, by running it in the simulated shell.
- * Simplified: the step has no network, prints nothing and never fails the build. Commands that are not simulated are
- * assumed to succeed.
+ * Runs a Dockerfile's `RUN` in the simulated shell. `moby: builder/dockerfile/dispatchers.go dispatchRun`
+ * Simplified: the step has no network, and fails only if a real one certainly would. A failed one leaves no container.
  */
 
 import { clientNames, imageClientNames } from '../../../lib/clients/names.ts';
@@ -12,7 +11,8 @@ import { ContainerFiles, type FileTree, NO_MOUNTS } from '../../runtime/containe
 import type { ImageLibrary } from '../../runtime/image-library.ts';
 import { platformOfImage } from '../../runtime/platforms.ts';
 import type { ProgramContext } from '../../runtime/program.ts';
-import type { Instruction } from '../dockerfile.ts';
+import { runcFailed } from '../../runtime/validate-config.ts';
+import { type Instruction, listOf } from '../dockerfile.ts';
 
 export interface RunStep {
   readonly library: ImageLibrary;
@@ -24,72 +24,97 @@ export interface RunStep {
   readonly earlier: ProgramContext['earlier'];
 }
 
+export interface RunResult {
+  /** The image's files after the step. */
+  readonly files: Image['files'];
+  readonly isExact: boolean;
+  /** What the step prints, with a note on what it assumes. */
+  readonly output: string;
+  /** The error that ends the build. */
+  readonly error?: string;
+}
+
+/** Flags such as `--mount=type=cache,target=/root/.npm`. */
+const FLAGS = /^(--\S+\s+)+/;
+const DEFAULT_SHELL = ['/bin/sh', '-c'];
+
+export function runStep(step: RunStep): RunResult {
+  if (step.earlier.includes('lenientBuilds')) return { files: filesAfterLenientRun(step), isExact: false, output: '' };
+  const { library, image, instruction } = step;
+  const argv = commandOf(instruction, image.shell ?? DEFAULT_SHELL);
+  const tree: FileTree = { ...image.files };
+  const hasMounts = FLAGS.exec(instruction.rest)?.[0].includes('--mount') === true;
+  const { status, refusal, output, assumed, isExact } = library.runStep(contextOf(step, tree), argv, hasMounts);
+  const printed = output.map(({ stream, text }) => (stream === 'stderr' ? `\x1b[91m${text}\x1b[0m` : text)).join('');
+  const ending = /[^\n]$/.test(output.at(-1)?.text ?? '') ? '\n' : '';
+  const note = `swarmscope: not simulated, and assumed to succeed: ${assumed.join(', ')}.\n`;
+  const failure = `The command '${argv.join(' ')}' returned a non-zero code: ${status}`;
+  return {
+    files: assumed.length === 0 || isExact ? tree : withoutUnknown(image, tree),
+    isExact,
+    output: printed + ending + (assumed.length > 0 ? note : ''),
+    ...(status !== 0 && { error: refusal === undefined ? failure : runcFailed(refusal) }),
+  };
+}
+
+/** The output of a command that did not run is unknown, which is not the same as empty. */
+function withoutUnknown(before: Image, tree: FileTree): FileTree {
+  return { ...before.files, ...Object.fromEntries(Object.entries(tree).filter(([, { text }]) => text !== '')) };
+}
+
+/** A here-document that names its interpreter is run by that. */
+function commandOf(instruction: Instruction, shell: readonly string[]): readonly string[] {
+  const script = scriptOf(instruction);
+  const interpreter = /^#!(.+)/.exec(script)?.[1]?.trim().split(/\s+/);
+  return listOf(instruction.rest.replace(FLAGS, '')) ?? [...(interpreter ? [...interpreter, '-c'] : shell), script];
+}
+
+/** A here-document on its own is the script. Otherwise the shell reads the here-documents. */
+function scriptOf({ rest, documents }: Instruction): string {
+  const line = rest.replace(FLAGS, '');
+  if (documents.length === 1 && /^<<\S+$/.test(line)) return documents[0]!.text;
+  return line + documents.map(({ name, text }) => `\n${text}${name}`).join('');
+}
+
 const WRITES_FILES = />|\b(cp|ln|mkdir|mv|rm|sed|tee|touch)\b/;
 /** Shell functions that turn the network clients into commands that are not simulated. */
 const OFFLINE = [...clientNames, ...imageClientNames].map((name) => `${name}() { offline; }\n`).join('');
 /** Ends an endless loop. */
 const MOST_TIMERS = 50;
 
-/** Returns the image's files after the step. */
-export function filesAfterRun(step: RunStep): Image['files'] {
-  const argv = commandOf(step.instruction);
-  const before = step.image.files;
-  if (!WRITES_FILES.test(argv.join(' '))) return before;
-  const tree: FileTree = { ...before };
-  const run: Progress = { timers: [], hasExited: false, hasSkipped: false };
-  const context = contextOf(step, tree, run);
-  const script = step.library.buildProgram;
+/** For the earlier rule `lenientBuilds`: returns the image's files after the step. */
+function filesAfterLenientRun(step: RunStep): Image['files'] {
+  const { image, instruction, library } = step;
+  const argv = instruction.list ?? [...DEFAULT_SHELL, `${OFFLINE}${scriptOf(instruction)}\n`];
+  if (!WRITES_FILES.test(argv.join(' '))) return image.files;
+  const tree: FileTree = { ...image.files };
+  const timers: string[] = [];
+  let [hasExited, hasSkipped] = [false, false];
+  const context: ProgramContext = {
+    ...contextOf(step, tree),
+    schedule: (_delay, kind) => void timers.push(kind),
+    exit() {
+      hasExited = true;
+    },
+    launcher: {
+      admits: () => true,
+      start() {
+        hasSkipped = true;
+        return 'skipped';
+      },
+    },
+  };
+  const script = library.buildProgram;
   const state = script.start(context, argv);
-  for (let i = 0; i < MOST_TIMERS && run.timers.length > 0 && !run.hasExited; i++)
-    script.timer?.(context, state, run.timers.shift()!);
-  if (run.hasExited && !run.hasSkipped) return tree;
-  // The output of a command that did not run is unknown, which is not the same as empty.
-  return { ...before, ...Object.fromEntries(Object.entries(tree).filter(([, { text }]) => text !== '')) };
-}
-
-const PACKAGE_MANAGER = /^(apk|apt|apt-get|yum|dnf|microdnf)$/;
-
-/**
- * Returns a program for lack of which a real step would fail. A script with branches may expect that, and gets no verdict.
- * An earlier step or command may have installed anything but another distribution's package manager.
- */
-export function missingTool(library: ImageLibrary, image: Image, { list, rest }: Instruction): string | undefined {
-  const line = list?.[0] ?? rest.replace(/^(--\S+\s+)+/, '').replace(/"[^"]*"|'[^']*'/g, 'X');
-  if (/\|\||\b(if|case|while|until)\s/.test(line)) return undefined;
-  const isAsPulled = !image.history?.some(({ createdBy }) => /^\/bin\/sh -c (?!#\(nop\))|--from=/.test(createdBy));
-  return line
-    .split(/&&|;/)
-    .map(
-      (command) =>
-        command
-          .trim()
-          .split(/\s+/)
-          .find((word) => !/^(\w+=|sudo$)/.test(word)) ?? '',
-    )
-    .find((tool, at) => (PACKAGE_MANAGER.test(tool) || (isAsPulled && at === 0)) && library.lacksTool(image, tool));
-}
-
-/** A here-document on its own is the script. Otherwise the shell reads the here-documents. */
-function commandOf({ list, rest, documents }: Instruction): readonly string[] {
-  const line = rest.replace(/^(--\S+\s+)+/, '');
-  const isScript = documents.length === 1 && /^<<\S+$/.test(line);
-  const bodies = documents.map(({ name, text }) => `\n${text}${name}`).join('');
-  return list ?? ['/bin/sh', '-c', OFFLINE + (isScript ? documents[0]!.text : `${line}${bodies}\n`)];
-}
-
-interface Progress {
-  /** The kinds of the pending timers, which fire without delay. */
-  timers: string[];
-  hasExited: boolean;
-  /** True if a command was not simulated. */
-  hasSkipped: boolean;
+  for (let i = 0; i < MOST_TIMERS && timers.length > 0 && !hasExited; i++)
+    script.timer?.(context, state, timers.shift()!);
+  return hasExited && !hasSkipped ? tree : withoutUnknown(image, tree);
 }
 
 function contextOf(
   { library, image, variables, now, random, earlier }: RunStep,
   tree: FileTree,
-  run: Progress,
-): ProgramContext {
+): ProgramContext & { image: Image } {
   const config = configOf(image, variables);
   const files = new ContainerFiles({ config, files: tree, createdAt: now }, NO_MOUNTS, now, () =>
     library.filesOf(config, image),
@@ -98,7 +123,15 @@ function contextOf(
   const ignore = (): void => undefined;
   return {
     ...{ config, containerId: '', hostname: config.hostname, image, now, tty: false, stdin: false, files, pushed: [] },
-    ...{ write: ignore, log: ignore, writeAsMain: ignore, signalMain: ignore, exec: ignore },
+    ...{
+      write: ignore,
+      log: ignore,
+      writeAsMain: ignore,
+      signalMain: ignore,
+      exec: ignore,
+      exit: ignore,
+      schedule: ignore,
+    },
     sockets: {
       ...{ listen: ignore, unlisten: ignore, respond: ignore, push: ignore, hangUp: ignore },
       ...{ connect: () => 0, send: ignore, resolve: ignore },
@@ -110,19 +143,8 @@ function contextOf(
     // A build has no memory limit.
     allocate: (bytes) => Number.isFinite(bytes),
     random: () => random,
-    schedule: (_delay, kind) => void run.timers.push(kind),
-    exit() {
-      run.hasExited = true;
-    },
     enter(path) {
       config.workingDir = files.resolve(path);
-    },
-    launcher: {
-      admits: () => true,
-      start() {
-        run.hasSkipped = true;
-        return 'skipped';
-      },
     },
   };
 }
