@@ -46,6 +46,7 @@ import type { PageNote } from './lecture-note.ts';
 import type { LessonProblem } from './lesson-problem.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
 import { pageNoteSchema } from './page-note-schema.ts';
+import type { Repeatable } from './repeatable.ts';
 import type { ReplayReport } from './replay.ts';
 import type { RequestRef, TypedRequest } from './request-story.ts';
 import type { CommandTrace } from './sheet-trial.ts';
@@ -54,7 +55,7 @@ import type { Start } from './start.ts';
 import type { UserAction } from './undo.ts';
 import type { Verdict } from './verdict.ts';
 import type { ProxiedRoute } from './web-route.ts';
-import type { Answer, Circumstances, Question, Repeatable, Run, RunRef, WatchedSpan } from './what-if.ts';
+import type { Answer, Circumstances, Question, Run, RunRef, WatchedSpan } from './what-if.ts';
 import { dotsSchema, questionSchema, screenSchema } from './what-if-schema.ts';
 import type {
   AdvanceResult,

@@ -29,10 +29,12 @@ export interface ShownNote {
   off: readonly string[];
 }
 
-/** What if has answered a question. `actedAt` is the time of the action that it was about. */
+/** What if has answered a question. `actedAt` is the time at which the action that it was about ended. */
 export interface AskedNote {
   is: 'asked';
   actedAt: Micros;
+  /** The effects of that action (`Repeatable`). */
+  about?: readonly string[] | undefined;
   title: string;
   /** The answer's headline, and then its other sentences. */
   answer: readonly string[];

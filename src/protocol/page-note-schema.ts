@@ -9,6 +9,7 @@ export const pageNoteSchema = v.variant('is', [
   v.object({
     is: v.literal('asked'),
     actedAt: v.number(),
+    about: v.optional(words),
     title: v.string(),
     answer: words,
     setting: choice,

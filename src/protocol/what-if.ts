@@ -6,7 +6,6 @@
 import type { Micros } from './events.ts';
 import type { Fault } from './faults.ts';
 import type { Setting } from './settings.ts';
-import type { UserAction } from './undo.ts';
 
 /** The cluster to copy, and the action to repeat on it. */
 export type Subject =
@@ -46,6 +45,8 @@ export interface Question {
 /** A question as the page's menus state it, and as a link holds it. What is absent is chosen to fit. */
 export interface Inquiry {
   subject?: Subject | undefined;
+  /** Without a subject, it is about the latest action that has these effects (`Repeatable`). */
+  about?: readonly string[] | undefined;
   /** The id of one of the offered settings, and of one of its values. The value of `commands` is a `Timing`. */
   setting?: string | undefined;
   value?: string | undefined;
@@ -167,13 +168,6 @@ export interface Circumstances {
   services: readonly ServiceSettings[];
   /** The first run of the unchanged cluster, which shows what the action affects. */
   run: Run;
-}
-
-/** An action of the history that can be repeated. Faults that follow each other closely are one. */
-export interface Repeatable {
-  subject: Extract<Subject, { is: 'history' }>;
-  actions: readonly UserAction[];
-  at: Micros;
 }
 
 /** Names a dot: the index of its variant, and that of its run. */

@@ -64,6 +64,18 @@ test('two faults at once are one action, and a loss of the quorum never ends', a
   expect(medianOf(five!, 'leaderless')).toBeLessThan(40);
 });
 
+test.each([
+  [10, true],
+  [70, false],
+])('a worker that fails %d s after the leader is repeated with it: %s', async (seconds, isWithLeader) => {
+  const swarm = await createSwarm();
+  await swarm.fault('power-off', 'node1');
+  await swarm.time.advance(seconds);
+  await swarm.fault('power-off', 'node4');
+  const [{ runs }] = (await swarm.whatIf({ changes: {}, runs: 1 })).variants;
+  expect('leaderless' in runs[0]).toBe(isWithLeader);
+});
+
 test('a repeated update keeps the change', async () => {
   const swarm = await createSwarm();
   await swarm.run('node1', 'docker service scale web=1');

@@ -82,7 +82,7 @@ function actionOf(input: RecordedInput, effects: readonly TraceEvent[]): UserAct
 }
 
 /** Returns the command that sends such a request, without most options. Null if the request only continues a command. */
-function commandOf({ method, path, body }: ApiRequest, effects: readonly TraceEvent[]): string | null {
+export function commandOf({ method, path, body }: ApiRequest, effects: readonly TraceEvent[]): string | null {
   const [objects = '', ...rest] = path.replace(/^\/(v[\d.]+\/)?/, '').split('/');
   const verb = method === 'DELETE' ? 'rm' : (rest.at(-1) ?? '');
   if (objects === 'exec' || ['attach', 'wait', 'resize'].includes(verb)) return null;

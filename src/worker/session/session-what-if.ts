@@ -4,8 +4,9 @@
  */
 import { t } from '@lingui/core/macro';
 import { CallError } from '../../protocol/call-error.ts';
+import { latestSubject, type Repeatable } from '../../protocol/repeatable.ts';
 import type { Start } from '../../protocol/start.ts';
-import type { Answer, Circumstances, Question, Repeatable, Run, RunRef, WatchedSpan } from '../../protocol/what-if.ts';
+import type { Answer, Circumstances, Question, Run, RunRef, WatchedSpan } from '../../protocol/what-if.ts';
 import { unlessCancelled } from '../../sandbox/copy/run-copies.ts';
 import { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import type { Experiment } from '../../sandbox/what-if/experiment/experiment.ts';
@@ -72,7 +73,7 @@ export class SessionWhatIf {
 
   /** Questions take turns, because they share the experiment. */
   #with<Result>(
-    { subject = this.actions()[0]?.subject, instead }: Question,
+    { subject = latestSubject(this.actions()), instead }: Question,
     isCancelled: () => boolean,
     work: (experiment: Experiment) => Promise<Result>,
   ): Promise<Result | null> {

@@ -205,7 +205,10 @@ const experimentLines = v.optional(
   [],
 );
 
-/** The table of managers has actions of its own. `latest` is the last action in the student's own cluster. */
+/**
+ * The table of managers has actions of its own. `latest` is the last action in the student's own cluster, among those
+ * that do what `about` lists.
+ */
 const experiment = v.pipe(
   v.strictObject({
     setup: experimentLines,
@@ -213,6 +216,7 @@ const experiment = v.pipe(
       v.lazy((given) => (given === 'latest' ? v.literal('latest') : experimentLines)),
       [],
     ),
+    about: v.optional(list(paragraph, MAX_LIST)),
     setting: v.optional(name),
     value: v.optional(textOrNumber),
     commands: v.optional(paragraph),
@@ -222,11 +226,11 @@ const experiment = v.pipe(
     ({ action, setting }) => action.length > 0 || setting === MANAGERS_TABLE,
     () => t`An experiment needs an “action”.`,
   ),
-  v.transform(({ setup, action, only, setting = NOTHING, value, commands }): Inquiry => {
+  v.transform(({ setup, action, about, only, setting = NOTHING, value, commands }): Inquiry => {
     const change = commands ? { setting: COMMANDS, commands, ...(value && { value }) } : { setting, value };
     return action !== 'latest' && action.length > 0
       ? { subject: { is: 'scenario', setup, action, only }, ...change }
-      : change;
+      : { ...(about && { about }), ...change };
   }),
 );
 

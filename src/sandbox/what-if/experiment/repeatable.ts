@@ -1,17 +1,25 @@
 /** Finds the actions of a history that an experiment can repeat. */
+import { cached } from '../../../lib/cached.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import { isRaftMove } from '../../../protocol/faults.ts';
-import type { Repeatable } from '../../../protocol/what-if.ts';
+import { hostsOfFault, isRaftMove } from '../../../protocol/faults.ts';
+import type { Repeatable } from '../../../protocol/repeatable.ts';
 import { isChange } from '../../history/action-log.ts';
-import { indexedActions } from '../../history/past-actions.ts';
+import { commandOf, indexedActions } from '../../history/past-actions.ts';
 import type { TimeTravel } from '../../history/time-travel.ts';
-import type { SessionInput } from '../../simulation/recording.ts';
+import type { RecordedInput, SessionInput } from '../../simulation/recording.ts';
+import { conditionOf } from './condition.ts';
 
 /** Two clicks that are meant to break two things at once are no further apart. */
 const AT_ONCE: Micros = 3_000_000;
+/** The managers notice a fault within this time, even with a long heartbeat period. */
+const NOTICED_WITHIN: Micros = 180_000_000;
+
+/** By a fault's input. Each answer costs a replay, and the past before an input never changes. */
+const hasMetUnnoticed = new WeakMap<RecordedInput, boolean>();
 
 /** Lists the actions up to the playhead, the latest first. */
-export function repeatableActions({ branch, position }: TimeTravel): Repeatable[] {
+export function repeatableActions(travel: TimeTravel): Repeatable[] {
+  const { branch, position } = travel;
   const { inputs } = branch.recording;
   const actions = indexedActions(branch).filter(({ firstInput }) => firstInput < position.inputs);
   const found: Repeatable[] = [];
@@ -23,15 +31,37 @@ export function repeatableActions({ branch, position }: TimeTravel): Repeatable[
     const [first, last] = [changes[0]!, changes.at(-1)!];
     const [from, to] = [firstInput + own.indexOf(first), firstInput + own.indexOf(last) + 1];
     const isFault = changes.every(({ kind }) => kind === 'fault');
-    const joined = isFault && previous?.isFault && first.at - previous.at <= AT_ONCE ? found.pop() : undefined;
+    const sinceFault = isFault && previous?.isFault ? first.at - previous.at : Number.POSITIVE_INFINITY;
+    const joined = sinceFault <= AT_ONCE ? found.pop() : undefined;
     found.push({
       subject: { is: 'history', from: joined?.subject.from ?? from, to },
       actions: [...(joined?.actions ?? []), action],
       at: joined?.at ?? first.at,
+      until: last.at,
+      effects: [...new Set([...(joined?.effects ?? []), ...changes.flatMap((input) => effectOf(input) ?? [])])],
+      overlaps: joined?.overlaps ?? (sinceFault <= NOTICED_WITHIN && meetsUnnoticedFault(travel, first, from)),
     });
     previous = { at: last.at, isFault };
   }
   return found.reverse();
+}
+
+/** Returns true if, just before this input, the managers were still electing a leader or wrong about a node. */
+function meetsUnnoticedFault(travel: TimeTravel, input: RecordedInput, index: number): boolean {
+  if (travel.branch.world.isLarge || !travel.branch.recording.complete) return false;
+  return cached(hasMetUnnoticed, input, ({ at, after }) => {
+    const before = travel.copyAt({ at, executed: after, inputs: index });
+    const { hasQuorum, leader, misjudged } = conditionOf(before.snapshot());
+    return hasQuorum && (leader === null || misjudged.length > 0);
+  });
+}
+
+/** Lessons hold these texts, so they must not change. They have no id, nor the host of a task, which may differ. */
+function effectOf(input: SessionInput): string | null {
+  if (input.kind === 'request') return commandOf(input.request, [])?.trim() ?? null;
+  if (input.kind !== 'fault') return null;
+  const { fault } = input;
+  return [fault.kind, ...(fault.kind === 'container-crash' ? [] : hostsOfFault(fault))].join(' ');
 }
 
 /** Clients that start or stop, a web request, and Raft by hand are no fault and no change of the cluster. */

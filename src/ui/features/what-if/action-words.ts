@@ -15,7 +15,7 @@ const listOf = (items: readonly string[]): string => new Intl.ListFormat(i18n.lo
 export function actionsText(actions: readonly UserAction[]): string {
   const killed = actions.flatMap((action) => killedBy(action) ?? []);
   const nodes = listOf(killed);
-  if (killed.length > 1 && killed.length === actions.length) return t`${nodes} lost power together`;
+  if (killed.length > 1 && killed.length === actions.length) return t`${nodes} lost power`;
   const count = actions.length;
   return count > MAX_NAMED ? t`you caused ${count} faults` : listOf([...new Set(actions.map(actionText))]);
 }

@@ -1,4 +1,5 @@
 /** Notes an answered question in the history, so that it becomes a chapter if the lecture is kept as a lesson. */
+import { actionsIn } from '../../../protocol/repeatable.ts';
 import { COMMANDS, type Inquiry } from '../../../protocol/what-if.ts';
 import { call } from '../../state/worker-client.ts';
 import type { Verdict } from './verdict.ts';
@@ -8,11 +9,12 @@ export async function noteAnswer(inquiry: Inquiry, title: string, { headline, re
   const { subject, isPrice, target, setting, value } = inquiry;
   if (subject?.is !== 'history' || isPrice || target) return;
   const { actions } = await call({ call: 'what-if-actions' });
-  const action = actions.find(({ subject: { from, to } }) => from < subject.to && to > subject.from);
-  if (!action) return;
+  const own = actionsIn(actions, subject);
+  if (!own[0]) return;
+  const about = [...new Set(own.toReversed().flatMap(({ effects }) => effects))];
   const change = setting === COMMANDS ? { setting, value, commands: inquiry.commands } : { setting, value };
   await call({
     call: 'note',
-    note: { is: 'asked', actedAt: action.at, title, answer: [headline, ...rest], ...change },
+    note: { is: 'asked', actedAt: own[0].until, about, title, answer: [headline, ...rest], ...change },
   });
 }

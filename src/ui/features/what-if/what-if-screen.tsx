@@ -1,9 +1,10 @@
 /** The What if screen. It covers the page, whose cluster is paused meanwhile and stays as it is. */
 
 import { t } from '@lingui/core/macro';
-import { type CSSProperties, type JSX, useEffect } from 'react';
+import { type CSSProperties, type JSX, useEffect, useMemo } from 'react';
 import { readyQuestions } from '../../../content/scenarios/ready-questions.ts';
-import { type Inquiry, MANAGERS_TABLE, type Repeatable, type Subject, TABLE_ID } from '../../../protocol/what-if.ts';
+import { actionsIn, latestSubject, type Repeatable, subjectsOf } from '../../../protocol/repeatable.ts';
+import { type Inquiry, MANAGERS_TABLE, type Subject, TABLE_ID } from '../../../protocol/what-if.ts';
 import { isSolvingExercise } from '../../actions/can-ask-what-if.ts';
 import { dispatchClick } from '../../actions/clicker.ts';
 import { pauseMeanwhile } from '../../actions/time-control.ts';
@@ -81,11 +82,13 @@ function Pages({ inquiry }: { inquiry: Inquiry }): JSX.Element {
   const hasCluster = useCluster(({ snapshot, isRecorded }) => snapshot !== null && !isRecorded);
   const listed = useWork(hasCluster ? 'actions' : null, () => offeredActions(inquiry));
   const actions = listed.value;
-  const latest = inquiry.subject ? undefined : actions?.[0]?.subject;
+  const { about } = inquiry;
+  const found = useMemo(() => actions && latestSubject(actions, about), [actions, about]);
+  const latest = inquiry.subject ? undefined : (found ?? undefined);
   // A link must name the action.
   useEffect(() => latest && changeInquiry({ ...useInquiry.getState().inquiry, subject: latest }), [latest]);
   if (!actions) return <Beginning text={listed.failure || t`Loading…`} items={[]} />;
-  const subject = inquiry.subject ?? actions[0]?.subject;
+  const subject = inquiry.subject ?? latest;
   const others = othersMenu(actions, subject);
   if (inquiry.setting === MANAGERS_TABLE) return <ManagersTable inquiry={inquiry} others={others} />;
   const ready = subject?.is === 'ready' ? readyQuestions.find(({ id }) => id === subject.id) : undefined;
@@ -94,7 +97,9 @@ function Pages({ inquiry }: { inquiry: Inquiry }): JSX.Element {
     const id = subject?.is === 'ready' ? subject.id : '';
     const text = id
       ? t`There is no question “${id}”.`
-      : t`Cause a fault or change the cluster, and then ask what else could have happened.`;
+      : about
+        ? t`This question is about an action that you have not taken. Go back, and do the step before it.`
+        : t`Cause a fault or change the cluster, and then ask what else could have happened.`;
     return <Beginning text={text} items={others.at(-1)!.items} />;
   }
   const asked = ready && !inquiry.setting ? { ...inquiry, setting: ready.setting, value: ready.value } : inquiry;
@@ -102,11 +107,12 @@ function Pages({ inquiry }: { inquiry: Inquiry }): JSX.Element {
 }
 
 /** The history would give an exercise away. But a lesson's own experiment can be about the latest action. */
-async function offeredActions({ subject, setting = MANAGERS_TABLE }: Inquiry): Promise<readonly Repeatable[]> {
+async function offeredActions({ subject, about, setting = MANAGERS_TABLE }: Inquiry): Promise<readonly Repeatable[]> {
   const { actions } = await call({ call: 'what-if-actions' });
   if (!isSolvingExercise()) return actions;
   const isAboutLatest = (subject?.is ?? 'history') === 'history' && setting !== MANAGERS_TABLE;
-  return isAboutLatest && useCluster.getState().withheld === null ? actions.slice(0, 1) : [];
+  const latest = isAboutLatest && useCluster.getState().withheld === null && latestSubject(actions, about);
+  return latest ? actionsIn(actions, latest) : [];
 }
 
 function whenText(
@@ -116,10 +122,11 @@ function whenText(
 ): string | undefined {
   if (subject.is === 'scenario') return linesText(subject.action);
   if (subject.is !== 'history') return readyLines && linesText(readyLines);
-  // A link names its actions after their inputs, and may group them differently.
-  const own = actions.filter(({ subject: { from, to } }) => from < subject.to && to > subject.from);
-  return own.length > 0 ? actionsText(own.toReversed().flatMap((one) => one.actions)) : undefined;
+  const own = actionsIn(actions, subject);
+  return own.length > 0 ? textOf(own) : undefined;
 }
+
+const textOf = (some: readonly Repeatable[]): string => actionsText(some.toReversed().flatMap((one) => one.actions));
 
 function othersMenu(actions: readonly Repeatable[], shown: Subject | undefined): MenuSection[] {
   const isShown = (subject: Subject): boolean => JSON.stringify(subject) === JSON.stringify(shown);
@@ -134,9 +141,12 @@ function othersMenu(actions: readonly Repeatable[], shown: Subject | undefined):
     {
       title: t`Your actions`,
       selection: 'single',
-      items: actions
+      items: subjectsOf(actions)
         .slice(0, MAX_ACTIONS)
-        .map((one) => item(actionsText(one.actions), one.subject, timeText(one.at, 1))),
+        .map((subject) => {
+          const own = actionsIn(actions, subject);
+          return item(textOf(own), subject, timeText(own.at(-1)!.at, 1));
+        }),
     },
     {
       title: t`Ready questions`,
