@@ -94,6 +94,43 @@ test('a lesson is written, shared, solved in three ways and graded, and an edite
   ]);
 });
 
+test('a kept lesson that was handed out alone is graded against the stored one @long', async ({
+  swarm,
+  page,
+  browser,
+}) => {
+  test.slow();
+  await swarm.open();
+  await swarm.run('node1', 'docker service scale -d web=8');
+  await swarm.advance(10);
+  const keep = new KeepPage(swarm);
+  await keep.open();
+  await keep.screen.getByLabel('Lesson title').fill('Week 8');
+  await keep.button('Make it an exercise').click();
+  await expect(keep.chapter).toContainText('Your solution meets the goals.', { timeout: 90_000 });
+  const link = await keep.share();
+
+  const student = new SwarmPage(await (await browser.newContext()).newPage());
+  const homework = new HomeworkPage(student);
+  await student.openRunning(link);
+  await expect(homework.lesson.region).toContainText('Work here is practice, and earns no points.');
+  await homework.lesson.button('Start as an assignment').click();
+  await homework.enterName('Student 1');
+  await homework.take('Week 8');
+  await homework.solve('node1', 'docker service scale -d web=8');
+  await homework.show();
+  const file = test.info().outputPath('result.json');
+  writeFileSync(file, (await homework.handIn()).text);
+  await student.page.context().close();
+
+  await page.keyboard.press('Escape');
+  await keep.button('Close').click();
+  await dropPaths(page, file);
+  const results = new ClassResultsPage(page);
+  await results.button('Use this copy').click();
+  await expect(results.row('Student 1')).toContainText(/100\s%.*Replayed/);
+});
+
 test('a lecture with a What if is kept, shared, solved and graded @medium', async ({ swarm, page }) => {
   test.slow();
   const button = (name: string) => page.getByRole('button', { name, exact: true });

@@ -18,6 +18,10 @@ function fileWith(layout: string): string {
 
 const fileOf = (answers: string): string => fileWith(layoutOf(itemsWith(answers)[0].lesson));
 
+test('a saved web page is not taken for a damaged result', () => {
+  expect(() => readResult('<!doctype html><script>mark = \'"swarmscopeResult"\'</script>')).toThrow(/is a web page/);
+});
+
 test('a result file is the same whichever answers are right', () => {
   expect(new Set(['A* B C', 'A B* C', 'A* B C*'].map(fileOf)).size).toBe(1);
 });

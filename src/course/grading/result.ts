@@ -57,6 +57,9 @@ export function readResult(source: string): Result {
   if (source.length > MAX_RESULT) throw new BadResult(t`This file is too large to be a result.`);
   const file = v.safeParse(headerSchema, source);
   if (!file.success) {
+    // A saved web page holds the simulator's code, and with it the marker of every format.
+    if (/^\s*<(!doctype|html)/i.test(source))
+      throw new BadResult(t`This is a web page, not a result or the file of a lesson.`);
     if (source.includes('"swarmscopeResult"')) throw new BadResult(t`This result is damaged or incomplete.`);
     if (source.includes('"swarmscopeProgress"'))
       throw new BadResult(t`This is a progress file, which cannot be graded. The result comes from “Hand in”.`);

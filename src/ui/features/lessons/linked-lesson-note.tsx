@@ -18,7 +18,7 @@ export function LinkedLessonNote(): JSX.Element | null {
     <div className="mb-1.5 flex-none space-y-1 px-4 text-small text-t2 wrap-anywhere phone:px-3.5">
       {isFirst && <p>{t`This lesson comes from ${origin}. Swarmscope has not checked it.`}</p>}
       <p className="flex flex-wrap items-center gap-x-2">
-        {t`Do you have to hand it in?`}
+        {t`Work here is practice, and earns no points. Do you have to hand it in?`}
         <Button size="small" onClick={() => showHomework(homework.assignment.id)}>{t`Start as an assignment`}</Button>
       </p>
     </div>

@@ -1,25 +1,22 @@
 /** Asks the teacher which copy of the assignment to grade against. A student's result is never trusted for that. */
 import { t } from '@lingui/core/macro';
 import { FileText } from 'lucide-react';
-import type { JSX } from 'react';
+import { type JSX, useMemo } from 'react';
 import { answersTo } from '../../../../course/grading/assignment-file.ts';
 import { Button } from '../../../components/button.tsx';
 import { FileButton } from '../../../components/file-button.tsx';
 import { card } from '../../../components/surfaces.ts';
-import { useOwnAssignments } from '../../../player/homework/own-assignments.ts';
-import { chooseCopyFile, gradeAgainst, mostCommonAssignment } from './class-files.ts';
+import { chooseCopyFile, gradeAgainst, mostCommonAssignment, storedCopies } from './class-files.ts';
 import { type AssignmentCopy, useClassResults } from './results-store.ts';
 
 export function AssignmentCopyPicker(): JSX.Element {
   const results = useClassResults((state) => state.results);
   const foundCopies = useClassResults((state) => state.foundCopies);
-  const storedAssignments = useOwnAssignments((state) => state.assignments);
+  const stored = useMemo(storedCopies, []);
   const { id = '', title = '' } = mostCommonAssignment(results) ?? {};
   const matchesResults = (copy: AssignmentCopy): boolean =>
     results.some(({ assignment }) => answersTo(copy.assignment, assignment.id));
-  const offered = [...storedAssignments.map((assignment) => ({ assignment, file: null })), ...foundCopies].filter(
-    matchesResults,
-  );
+  const offered = [...stored, ...foundCopies].filter(matchesResults);
   const unrelatedCopies = foundCopies.filter((copy) => !matchesResults(copy));
   return (
     <section className={`grid max-w-[720px] grid-cols-1 justify-items-start gap-3 ${card} p-5 text-prominent`}>
@@ -48,7 +45,7 @@ export function AssignmentCopyPicker(): JSX.Element {
         {t`Choose the assignment’s file`}
       </FileButton>
       <p className="text-t2">
-        {t`You can download that file under Teach, in the browser in which you made the assignment. If you shared a lesson by its address, choose the lesson’s file.`}
+        {t`You can download that file under Teach, in the browser in which you made the assignment. If you shared a lesson alone, choose the lesson’s file.`}
       </p>
     </section>
   );

@@ -3,6 +3,7 @@
  * decides every score. A student can hand in an assignment file too, so one from a folder or a zip is only offered.
  */
 import { t } from '@lingui/core/macro';
+import { lessonFileOf } from '../../../../course/format/lesson-formats.ts';
 import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
 import type { CourseSource } from '../../../../course/grading/assignment.ts';
 import { answersTo, readAssignment, writeAssignment } from '../../../../course/grading/assignment-file.ts';
@@ -15,6 +16,7 @@ import { bytesOf } from '../../../../lib/blob-bytes.ts';
 import type { ChosenFile } from '../../../components/chosen-files.ts';
 import { useOwnAssignments } from '../../../player/homework/own-assignments.ts';
 import { lessonSources } from '../../../player/store/course.ts';
+import { draftProblem, isWrittenHere, normalizeLesson, useUserLessons } from '../../../player/store/user-lessons.ts';
 import {
   type AssignmentCopy,
   addClassFiles,
@@ -95,6 +97,15 @@ export function unusedCopies({ copy, foundCopies }: Pick<ClassResults, 'copy' | 
       file: file ?? '',
       reason: t`This is an assignment or a lesson, not a result. It was not used.`,
     }));
+}
+
+/** Lists the teacher's assignments in this browser, and the lessons written here, which students can hand in alone. */
+export function storedCopies(): AssignmentCopy[] {
+  const lessons = useUserLessons
+    .getState()
+    .lessons.filter((lesson) => isWrittenHere(lesson) && draftProblem(lesson) === null)
+    .map((lesson) => readAssignment(lessonFileOf(normalizeLesson(lesson)).text, courseSource));
+  return [...useOwnAssignments.getState().assignments, ...lessons].map((assignment) => ({ assignment, file: null }));
 }
 
 /** Returns a copy that needs no confirmation: one stored in this browser, or a single file outside any folder. */
