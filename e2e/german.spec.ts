@@ -72,6 +72,22 @@ test('a leader dies in German, in every view, and the page leads back to English
   await expect(page.getByRole('tab', { name: 'Network' })).toBeVisible();
 });
 
+test('at 1280x720, a projected caption fits beside the controls, and a notice covers none @long', async ({ swarm }) => {
+  const { page } = swarm;
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await swarm.open('./de/');
+  await swarm.run('node1', 'docker-machine kill node2 node3');
+  await swarm.advance(60);
+  await swarm.blur();
+  await page.keyboard.press('Alt+v');
+  await page.locator('[data-projector-screen]').waitFor();
+  await page.mouse.move(600, 300, { steps: 5 });
+  await expect(page.getByRole('button', { name: /^Was wäre/ })).toBeVisible();
+  await expect.soft.poll(() => swarm.caption.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
+  const noticesEnd = await page.locator('#notices').evaluate((stack) => stack.getBoundingClientRect().bottom);
+  expect(noticesEnd).toBeLessThanOrEqual((await page.locator('footer').boundingBox()).y);
+});
+
 test.describe('a German browser', () => {
   test.use({ locale: 'de-AT' });
   const offerOn = (page: Page) => page.getByRole('region', { name: 'Language' });

@@ -122,9 +122,10 @@ function Overlays({ hasPresenterBar }: { hasPresenterBar: boolean }) {
         )}
       </Suspense>
       <OpeningProgress />
+      {/* Only Presentation mode has a zoom. The notices then keep clear of its last row. */}
       <div
         id={NOTICES_ID}
-        className="pointer-events-none fixed right-3 bottom-3 z-20 flex max-w-[min(420px,calc(100vw-24px))] flex-col items-end gap-2"
+        className="pointer-events-none fixed right-3 bottom-[calc(12px+30px*var(--overlay-zoom,0))] z-20 flex max-w-[min(420px,calc(100vw-24px))] flex-col items-end gap-2"
       >
         <DownloadNotice />
         <LanguageOffer />

@@ -46,7 +46,7 @@ export function FaultsMenu(): JSX.Element | null {
       placement="bottom end"
       sections={() => [{ items: leaderItems() }, { items: networkItems() }, { items: whatIfItems() }]}
     >
-      <span className="desktop:@max-[900px]:hidden">{t`Faults`}</span>
+      <span className="in-data-projected:hidden desktop:@max-[900px]:hidden">{t`Faults`}</span>
     </Menu>
   );
 }

@@ -16,7 +16,7 @@ import { openWhatIf } from '../../state/what-if.ts';
 export function ReplayButton({ story }: { story: StoryView }): JSX.Element {
   return (
     <Button size="large" data-control="story" icon={RotateCcw} onClick={() => void replayStory(story)}>
-      {t`Replay`}
+      <span className="in-data-projected:sr-only">{t`Replay`}</span>
     </Button>
   );
 }
