@@ -3,6 +3,11 @@ import type { MaskedAs } from '../../protocol/import.ts';
 import { publishedTexts } from '../state/published-texts.ts';
 import { call } from '../state/worker-client.ts';
 
-export async function maskPrivateValues<Value>(value: Value, as: MaskedAs): Promise<Value> {
-  return (await call({ call: 'mask', value, as, published: publishedTexts() })).value as Value;
+/** What the texts in `released` print leaves anyway, so it is not replaced. */
+export async function maskPrivateValues<Value>(
+  value: Value,
+  as: MaskedAs,
+  released: readonly unknown[] = [],
+): Promise<Value> {
+  return (await call({ call: 'mask', value, as, published: [...publishedTexts(), ...released] })).value as Value;
 }

@@ -30,6 +30,7 @@ interface Props {
 export function ChapterPage({ draft, chapter, exits }: Props): JSX.Element {
   const { key, title, words, form, isTicked, asked, moves } = chapter;
   const replayed = useKeep((state) => state.replayed);
+  const isWriting = useKeep((state) => state.isWriting);
   const [played, setPlayed] = useState({ key, times: 0 });
   const result = isTicked ? replayed?.chapters.get(key) : undefined;
   const change = (fields: Partial<DraftChapter>, field?: string): void =>
@@ -113,7 +114,7 @@ export function ChapterPage({ draft, chapter, exits }: Props): JSX.Element {
         </Button>
         {formButton('prediction', t`Ask for a prediction`)}
         {formButton('exercise', t`Make it an exercise`)}
-        <span className="ml-auto flex gap-1">
+        <span className="ml-auto flex gap-1" inert={isWriting}>
           <ChapterButtons {...exits} disabled={exits.disabled || !isTicked} />
         </span>
       </div>

@@ -39,7 +39,7 @@ interface Props {
 }
 
 export function KeepScreen({ recapOf, onEdit }: Props): JSX.Element {
-  const { lecture, draft, lesson, edits, undone, failure } = useKeep();
+  const { lecture, draft, lesson, edits, undone, failure, isWriting } = useKeep();
   // After a reload, this screen can open before the cluster has.
   const session = useCluster(({ snapshot, isRecorded, sessionNumber }) =>
     snapshot && !isRecorded ? sessionNumber : null,
@@ -73,7 +73,13 @@ export function KeepScreen({ recapOf, onEdit }: Props): JSX.Element {
               />
               <IconButton icon={Undo2} aria-label={t`Undo`} disabled={edits.length === 0} onClick={undoEdit} />
               <IconButton icon={Redo2} aria-label={t`Redo`} disabled={undone.length === 0} onClick={redoEdit} />
-              <Button variant="quiet" className="phone:order-2" disabled={!lesson} onClick={() => onEdit(handOver())}>
+              <Button
+                variant="quiet"
+                className="phone:order-2"
+                disabled={!lesson}
+                inert={isWriting}
+                onClick={() => onEdit(handOver())}
+              >
                 {t`Edit as Markdown`}
               </Button>
             </>
@@ -105,7 +111,7 @@ export function KeepScreen({ recapOf, onEdit }: Props): JSX.Element {
 }
 
 function Chapters({ draft, actions }: { draft: Draft; actions: number }): JSX.Element {
-  const { selected, replayed, lesson, failure, isStored } = useKeep();
+  const { selected, replayed, lesson, failure, isStored, isWriting } = useKeep();
   const isLost = useUserLessons((state) => state.isLost);
   const chapter = selectedIn(draft, selected)!;
   const verdict = verdictOf(draft, replayed, lesson, failure);
@@ -124,7 +130,9 @@ function Chapters({ draft, actions }: { draft: Draft; actions: number }): JSX.El
         <VerdictLine verdict={verdict}>
           {isStored && (isLost ? t`This browser cannot store the lesson. Save it as a file.` : t`Saved under Teach.`)}
         </VerdictLine>
-        <HandOutButtons {...exits} />
+        <div className="contents" inert={isWriting}>
+          <HandOutButtons {...exits} />
+        </div>
       </footer>
     </>
   );

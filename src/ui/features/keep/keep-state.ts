@@ -9,12 +9,14 @@ import type { Lesson } from '../../../course/format/lesson.ts';
 import { newFileId } from '../../../course/format/lesson-id.ts';
 import { type Draft, type DraftChapter, draftOf, openingOf, planOf, tickedOf } from '../../../course/keep/draft.ts';
 import { type ChapterResult, writeKeptLesson } from '../../../course/keep/write-lesson.ts';
+import { deepEqual } from '../../../lib/deep-equal.ts';
 import type { KeptValues } from '../../../protocol/import.ts';
 import type { Lecture, LectureReplay, ReplayedChapter } from '../../../protocol/kept-lecture.ts';
 import { markdownDraft, newLessonId, saveUserLesson, useUserLessons } from '../../player/store/user-lessons.ts';
 import { historyKey, useCluster } from '../../state/cluster-store.ts';
 import { publishedTexts } from '../../state/published-texts.ts';
 import { call } from '../../state/worker-client.ts';
+import { maskedDraft } from './masked-draft.ts';
 
 export type RecapOf = (chapter: ReplayedChapter) => ChapterResult['recap'];
 
@@ -43,6 +45,10 @@ interface KeepState {
   replayed: Replayed | null;
   /** Null until the draft has been replayed as it is now. */
   lesson: Lesson | null;
+  /** The latest texts are being masked. Meanwhile `lesson` is the one before, so that the screen does not flicker. */
+  isWriting: boolean;
+  /** The teacher's own texts have private values, which the lesson does not. */
+  hasMaskedTexts: boolean;
   failure: string;
   isStored: boolean;
 }
@@ -56,6 +62,8 @@ const EMPTY: KeepState = {
   selected: 0,
   replayed: null,
   lesson: null,
+  isWriting: false,
+  hasMaskedTexts: false,
   failure: '',
   isStored: false,
 };
@@ -65,10 +73,13 @@ export const useKeep = create<KeepState>()(() => EMPTY);
 const { getState: get, setState: set } = useKeep;
 
 /** What is being kept: a state of the history, and the ids of its lesson. */
-let kept: { history: string; lessonId: string; fileId: string; title: string; recapOf: RecapOf };
+let kept: { session: number; history: string; lessonId: string; fileId: string; title: string; recapOf: RecapOf };
 /** The worker's run that is awaited, and the plan that it plays. */
 let awaited: { run: string; plan: string } | null = null;
 let runs = 0;
+/** The latest draft whose lesson is to be written, and the worker's call that masks a draft. */
+let writing: { draft: Draft } | null = null;
+let masking: Promise<Draft> | undefined;
 let storedSource: string | undefined;
 
 const isAsStored = (): boolean =>
@@ -79,7 +90,14 @@ export function beginKeeping(recapOf: RecapOf): void {
   const history = historyKey(useCluster.getState());
   const before = get().lecture && kept.history === history ? get() : null;
   const date = new Date().toLocaleDateString(i18n.locale, { dateStyle: 'long' });
-  const fresh = { history, lessonId: newLessonId(), fileId: newFileId(), title: t`Lecture of ${date}`, recapOf };
+  const fresh = {
+    session: useCluster.getState().sessionNumber,
+    history,
+    lessonId: newLessonId(),
+    fileId: newFileId(),
+    title: t`Lecture of ${date}`,
+    recapOf,
+  };
   set({ ...EMPTY, privateValues: before?.privateValues ?? false });
   void read((lecture) => {
     const movesOf = ({ chapters }: Lecture): string =>
@@ -112,17 +130,20 @@ async function inWorker<Result>(plan: string, work: (run: string) => Promise<Res
     const result = awaited === own ? await work(own.run) : null;
     return awaited === own ? result : null;
   } catch (error) {
-    if (awaited === own) set({ failure: error instanceof Error ? error.message : String(error) });
+    if (awaited === own) set({ failure: messageOf(error) });
     return null;
   } finally {
     if (awaited === own) awaited = null;
   }
 }
 
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
 const READING = '';
 
 async function read(onRead?: (lecture: Lecture) => void): Promise<void> {
   const { privateValues } = get();
+  writing = null;
   const lecture = await inWorker(
     READING,
     async (run) => (await call({ call: 'read-lecture', run, privateValues, published: publishedTexts() })).lecture,
@@ -138,15 +159,38 @@ function update(): void {
   const { lecture, edits, replayed } = get();
   if (!lecture) return;
   const draft = edits.reduce((before, { apply }) => apply(before), draftOf(lecture, kept.title));
-  const ticked = tickedOf(draft);
   const plan = JSON.stringify(planOf(lecture, draft));
-  set({ draft, lesson: null });
-  if (ticked.length === 0 || awaited?.plan === READING) return;
-  if (replayed?.plan !== plan) return void (awaited?.plan !== plan && replay(lecture, draft, plan));
-  const chapters = ticked.map((chapter) => [chapter, replayed.chapters.get(chapter.key)!] as const);
-  const source = writeKeptLesson({ id: kept.fileId, title: draft.title, opening: openingOf(lecture, draft), chapters });
-  set({ lesson: markdownDraft(source, kept.lessonId), failure: '' });
-  if (edits.length > 0 || get().isStored) storeLesson();
+  const canPlay = tickedOf(draft).length > 0 && awaited?.plan !== READING;
+  set({ draft });
+  if (canPlay && replayed?.plan === plan) return void write(lecture, draft, replayed);
+  writing = null;
+  set({ lesson: null, isWriting: false });
+  if (canPlay && awaited?.plan !== plan) void replay(lecture, draft, plan);
+}
+
+/** Masks the teacher's texts, and only then writes the lesson, so that no exit and no stored copy has them unmasked. */
+async function write(lecture: Lecture, draft: Draft, replayed: Replayed): Promise<void> {
+  // The worker can mask only the values of the cluster that it has.
+  const isWanted = (): boolean => writing === own && kept.session === useCluster.getState().sessionNumber;
+  const own = { draft };
+  writing = own;
+  set({ isWriting: true });
+  try {
+    // Keystrokes that come while the worker is busy are masked together.
+    await Promise.allSettled([masking]);
+    if (!isWanted()) return;
+    masking = maskedDraft(draft, get().privateValues);
+    const masked = await masking;
+    if (!isWanted()) return;
+    const chapters = tickedOf(masked).map((chapter) => [chapter, replayed.chapters.get(chapter.key)!] as const);
+    const opening = openingOf(lecture, draft);
+    const source = writeKeptLesson({ id: kept.fileId, title: masked.title, opening, chapters });
+    const hasMaskedTexts = !deepEqual(masked, draft);
+    set({ lesson: markdownDraft(source, kept.lessonId), isWriting: false, hasMaskedTexts, failure: '' });
+    if (get().edits.length > 0 || get().isStored) storeLesson();
+  } catch (error) {
+    if (isWanted()) set({ lesson: null, isWriting: false, failure: messageOf(error) });
+  }
 }
 
 async function replay(lecture: Lecture, draft: Draft, plan: string): Promise<void> {

@@ -6,9 +6,11 @@ import { Checkbox } from '../../components/fields.tsx';
 import { setPrivateValues, useKeep } from './keep-state.ts';
 
 export function PrivateValues(): JSX.Element | null {
-  const { lecture, privateValues } = useKeep();
-  if (!lecture?.contents) return null;
-  const replaced = lecture.contents.filter(({ is }) => is !== 'kept' && is !== 'left-out').map(({ name }) => name);
+  const { lecture, privateValues, hasMaskedTexts } = useKeep();
+  if (!lecture || !(lecture.contents || hasMaskedTexts || privateValues)) return null;
+  const replaced = (lecture.contents ?? [])
+    .filter(({ is }) => is !== 'kept' && is !== 'left-out')
+    .map(({ name }) => name);
   const names = lecture.needed?.join(', ');
   const hasPlaceholders = privateValues !== true;
   return (
@@ -28,6 +30,7 @@ export function PrivateValues(): JSX.Element | null {
       ) : (
         <p className="font-semibold text-danger">{t`Anyone who gets the lesson can read your passwords and keys.`}</p>
       )}
+      {hasMaskedTexts && hasPlaceholders && <p>{t`They are also replaced in the texts that you have written.`}</p>}
       {names && hasPlaceholders && (
         <>
           <p>{t`The cluster behaves differently with placeholders for: ${names}`}</p>
