@@ -169,6 +169,8 @@ export class PrivateValues {
     builtInWords.has(word) ||
     this.#publishedWords.has(word) ||
     PLACEHOLDER.test(word) ||
+    // The client adds to a capability's name.
+    this.#names.has(`CAP_${word}`) ||
     // Swarm's DNS adds to a service's name.
     (word.startsWith('tasks.') && this.#names.has(word.slice('tasks.'.length)));
 
