@@ -83,6 +83,10 @@ export type GoalFault = { is: 'none' | 'unmet' | 'idle' } | { is: 'loose'; move:
 export interface TriedGoals {
   /** Each `check` is a lesson's check. */
   goals: readonly { say: string; check: unknown }[];
+  /** The settings of the chapter's commands that no goal checks. */
+  unchecked: readonly string[];
+  /** An exercise's hints. One with `when`, a lesson's check, appears by itself. */
+  hints: readonly { say: string; when?: unknown }[];
   fault: GoalFault | null;
   /** A graded exercise begins in new shells. These commands give them the directory and the variables of the class's. */
   preparation: readonly string[];

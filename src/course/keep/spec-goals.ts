@@ -1,14 +1,13 @@
 /** Derives goals from the objects in the swarm's store: networks, secrets, configs, and the options of services. */
 import { t } from '@lingui/core/macro';
 import type * as api from '../../docker/engine-api.ts';
-import { type FieldGroup, fieldsOf } from '../../docker/service-fields.ts';
-import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
+import { deepEqual } from '../../lib/deep-equal.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { managerOf } from '../../stacks/failure-test/standing.ts';
-import { serviceFlags } from '../../stacks/recreate/swarm-commands.ts';
 import type { Check } from '../format/check.ts';
 import type { Goal } from '../format/lesson.ts';
-import { valuesAt } from '../trials/inspect-trial.ts';
+import { COMMAND, type Option, optionsOf, settingOf, uncheckedOf } from './service-options.ts';
 
 export interface Store {
   snapshot: Snapshot;
@@ -33,144 +32,90 @@ export function storeOf(world: World): Store | null {
   return { snapshot, services, networks: overlays, secrets, configs };
 }
 
-/** One setting, as the flag that sets it. */
-interface Option {
-  flag: string;
-  check: Check;
-}
-
-/** Where a service's spec has each group of regular fields. */
-const GROUP_PATHS: Readonly<Record<FieldGroup, string>> = {
-  container: 'TaskTemplate.ContainerSpec',
-  dns: 'TaskTemplate.ContainerSpec.DNSConfig',
-  health: 'TaskTemplate.ContainerSpec.Healthcheck',
-  placement: 'TaskTemplate.Placement',
-  limits: 'TaskTemplate.Resources.Limits',
-  reservations: 'TaskTemplate.Resources.Reservations',
-  restart: 'TaskTemplate.RestartPolicy',
-  update: 'UpdateConfig',
-  rollback: 'RollbackConfig',
-  endpoint: 'EndpointSpec',
-};
-
-/** The path of each field that has one value, by the flag that sets it. */
-const FIELDS: Readonly<Record<string, string>> = Object.fromEntries(
-  Object.entries(GROUP_PATHS).flatMap(([group, path]) =>
-    fieldsOf(group as FieldGroup).flatMap(([field, { flag, kind }]) =>
-      kind === 'list' ? [] : [[`--${flag}`, `${path}.${field}`]],
-    ),
-  ),
-);
-
 const MAX_TEXT = 200;
 const MAX_OPERANDS = 10;
+/** A lesson's check may be 2,000 characters of JSON. */
+const MAX_CHECK = 1900;
 
-function optionsOf({ Spec: spec }: api.Service, view: ServiceView, networks: Store['networks']): Option[] {
-  const { name: service, mode, stack, ports, mounts = [] } = view;
-  const { ContainerSpec: container = {}, Placement: placement, Networks: attached = [] } = spec.TaskTemplate;
-  const has = (flag: string, path: string, match: { is?: string | number | boolean; contains?: string }): Option => ({
-    flag,
-    check: { inspect: `/services/${service}`, field: `Spec.${path}`, ...match },
-  });
-  const inContainer = (flag: string, path: string, is: string): Option =>
-    has(`${flag} ${is}`, `TaskTemplate.ContainerSpec.${path}`, { contains: is.slice(0, MAX_TEXT) });
-  const simple = serviceFlags(spec, networks).flatMap((flag) => {
-    const name = flag.split(' ', 1)[0]!;
-    // Many commands are a right health check.
-    if (name === '--health-cmd') return has(name, 'TaskTemplate.ContainerSpec.Healthcheck.Test', {});
-    const path = FIELDS[name];
-    return path ? has(flag, path, { is: valuesAt(spec, path)[0] as string | number | boolean }) : [];
-  });
-  const overlays = networks.filter(({ Id }) => attached.some(({ Target }) => Target === Id));
-  const ownLabels = Object.entries(spec.Labels ?? {}).filter(([key]) => !key.startsWith('com.docker.'));
-  return [
-    ...(mode === 'replicated' ? [] : [{ flag: `--mode ${mode}`, check: { service, mode } }]),
-    ...ports.map(({ published, target }) => ({
-      flag: `--publish ${published}:${target}`,
-      check: {
-        all: [
-          { service, port: published || { min: 1 } },
-          has('', 'EndpointSpec.Ports.TargetPort', { is: target }).check,
-        ],
-      },
-    })),
-    // A stack gets its default network without being told.
-    ...overlays
-      .filter(({ Name }) => Name !== `${stack}_default`)
-      .map(({ Name: network }) => ({ flag: `--network ${network}`, check: { service, network } })),
-    ...mounts
-      .filter(({ source }) => source)
-      .map(({ source: mount, target }) => ({
-        flag: `--mount source=${mount},target=${target}`,
-        check: { service, mount, target },
-      })),
-    ...(container.Env ?? []).map((variable) => inContainer('--env', 'Env', variable)),
-    ...(container.Secrets ?? []).map(({ SecretName }) => inContainer('--secret', 'Secrets.SecretName', SecretName)),
-    ...(container.Configs ?? []).map(({ ConfigName }) => inContainer('--config', 'Configs.ConfigName', ConfigName)),
-    ...ownLabels.map(([key, is]) => has(`--label ${key}=${is}`, `Labels.${key}`, { contains: is.slice(0, MAX_TEXT) })),
-    ...(placement?.Constraints ?? []).map((constraint) => {
-      const [, key, operator, value] = /^\s*(.*?)\s*([=!]=)\s*(.*?)\s*$/.exec(constraint) ?? [];
-      const spellings = [`${key}${operator}${value}`, `${key} ${operator} ${value}`, constraint];
-      const any = [...new Set(spellings)].map((is) => has('', 'TaskTemplate.Placement.Constraints', { is }).check);
-      return { flag: `--constraint ${key}${operator}${value}`, check: { any } };
-    }),
-    ...(placement?.Preferences ?? []).map(({ Spread }) => {
-      const is = Spread?.SpreadDescriptor ?? '';
-      return has(`--placement-pref spread=${is}`, 'TaskTemplate.Placement.Preferences.Spread.SpreadDescriptor', { is });
-    }),
-    ...simple,
-  ];
+/** The goals for a change, and the parts of it that none of them checks. */
+export interface SpecGoals {
+  goals: Goal[];
+  unchecked: string[];
 }
 
-function optionsIn({ snapshot, services, networks }: Store, name: string): Option[] {
-  const service = services.find(({ Spec }) => Spec.Name === name);
+function settingsIn({ snapshot, services, networks }: Store, name: string): { options: Option[]; unchecked: string[] } {
+  const spec = services.find(({ Spec }) => Spec.Name === name)?.Spec;
   const view = snapshot.services.find((one) => one.name === name);
-  return service && view ? optionsOf(service, view, networks) : [];
+  if (!spec || !view) return { options: [], unchecked: [] };
+  const options = optionsOf(spec, view, networks);
+  return { options, unchecked: uncheckedOf(spec, options, networks) };
 }
 
-/** Puts as many options into each goal as its text and its check can hold. */
-function optionGoals(
-  options: readonly Option[],
-  say: (flags: string) => string,
-  wrap: (check: Check) => Check,
-): Goal[] {
-  const textOf = (some: readonly Option[]): string => say(some.map(({ flag }) => flag).join(' '));
+function allOf(checks: readonly Check[]): Check {
+  if (checks.length <= MAX_OPERANDS) return checks.length === 1 ? checks[0]! : { all: checks };
+  return { all: [...checks.slice(0, MAX_OPERANDS - 1), allOf(checks.slice(MAX_OPERANDS - 1))] };
+}
+
+/**
+ * Puts as many options into each goal as its text and its check can hold. One that is too long for a goal of its own is
+ * not checked, because a student could not read what it asks for.
+ */
+function optionGoals(service: string, options: readonly Option[], say: (flags: string) => string): SpecGoals {
+  const goalOf = (some: readonly Option[]): Goal => ({
+    say: say(some.map(({ text }) => text).join(' ')),
+    check: allOf(some.map(({ check }) => check)),
+  });
+  const fits = (some: readonly Option[]): boolean => {
+    const { say, check } = goalOf(some);
+    return some.length <= MAX_OPERANDS / 2 && say.length <= MAX_TEXT && JSON.stringify(check).length <= MAX_CHECK;
+  };
   const batches: Option[][] = [];
+  const unchecked: string[] = [];
   for (const option of options) {
     const last = batches.at(-1);
-    if (last && last.length < MAX_OPERANDS / 2 && textOf([...last, option]).length <= MAX_TEXT) last.push(option);
-    else batches.push([option]);
+    if (last && fits([...last, option])) last.push(option);
+    else if (fits([option])) batches.push([option]);
+    else unchecked.push(option.key === COMMAND ? t`the command of ${service}` : settingOf(service, option.key));
   }
-  return batches.map((some) => {
-    const all = some.map(({ check }) => wrap(check));
-    return { say: textOf(some).slice(0, MAX_TEXT), check: all.length > 1 ? { all } : all[0]! };
-  });
+  return { goals: batches.map(goalOf), unchecked };
 }
 
-function serviceGoals({ Spec: spec }: api.Service, before: Store, after: Store): Goal[] {
+function serviceGoals({ Spec: spec }: api.Service, before: Store, after: Store): SpecGoals[] {
   const name = spec.Name ?? '';
-  const [old, options] = [optionsIn(before, name), optionsIn(after, name)];
-  const added = options.filter(({ flag }) => !old.some((other) => other.flag === flag));
-  const keyOf = ({ flag }: Option): string =>
-    flag
-      .replace(/^(--(?:env|label) [^=]*).*/s, '$1')
-      .replace(/^(\S+) .*/s, (all, first) => (first in FIELDS ? first : all));
-  const removed = old.filter((option) => !options.some((other) => keyOf(other) === keyOf(option)));
+  const [old, now] = [settingsIn(before, name), settingsIn(after, name)];
+  const isStillTrue = (detail: Check): boolean =>
+    now.options.some(({ details = [] }) => details.some((other) => deepEqual(other, detail)));
+  const added = now.options
+    .filter(({ text }) => !old.options.some((other) => other.text === text))
+    .map((option) => {
+      const dropped = old.options.find(({ key }) => key === option.key)?.details?.filter((one) => !isStillTrue(one));
+      const checks = [option.check, ...(option.details ?? []), ...(dropped ?? []).map((not) => ({ not }))];
+      return { ...option, check: allOf(checks) };
+    });
+  const removed = old.options
+    .filter(({ key }) => !now.options.some((other) => other.key === key))
+    .map((option) => ({ ...option, check: { not: option.check } }));
+  const goalsFor = (
+    options: Option[],
+    sayFlags: (flags: string) => string,
+    sayCommand: (command: string) => string,
+  ) => [
+    optionGoals(
+      name,
+      options.filter(({ key }) => key !== COMMAND),
+      sayFlags,
+    ),
+    optionGoals(
+      name,
+      options.filter(({ key }) => key === COMMAND),
+      sayCommand,
+    ),
+  ];
   const forced = before.services.find(({ Spec }) => Spec.Name === name)?.Spec.TaskTemplate.ForceUpdate ?? 0;
   const stack = spec.Labels?.['com.docker.stack.namespace'];
   const isNew = !before.services.some(({ Spec }) => Spec.Name === name);
   const force = { inspect: `/services/${name}`, field: 'Spec.TaskTemplate.ForceUpdate', is: { min: forced + 1 } };
-  return [
-    ...optionGoals(
-      added,
-      (flags) => t`${name} has ${flags}`,
-      (check) => check,
-    ),
-    ...optionGoals(
-      removed,
-      (flags) => t`${name} no longer has ${flags}`,
-      (check) => ({ not: check }),
-    ),
+  const goals = [
     ...(stack &&
     isNew &&
     after.services.find(({ Spec }) => Spec.Labels?.['com.docker.stack.namespace'] === stack)?.Spec === spec
@@ -180,6 +125,39 @@ function serviceGoals({ Spec: spec }: api.Service, before: Store, after: Store):
       ? [{ say: t`An update of ${name} was forced`, check: force }]
       : []),
   ];
+  return [
+    ...goalsFor(
+      added,
+      (flags) => t`${name} has ${flags}`,
+      (command) => t`${name} runs the command ${command}`,
+    ),
+    ...goalsFor(
+      removed,
+      (flags) => t`${name} no longer has ${flags}`,
+      (command) => t`${name} no longer runs the command ${command}`,
+    ),
+    {
+      goals,
+      unchecked: [...now.unchecked, ...old.unchecked].filter(
+        (one) => now.unchecked.includes(one) !== old.unchecked.includes(one),
+      ),
+    },
+  ];
+}
+
+/** A subnet is left out, because Docker chooses one for a network that was given none. */
+function networkGoals({ Name: name, Attachable, Internal, Options }: api.Network): SpecGoals {
+  const option = (text: string, field: string, is: string | boolean): Option => ({
+    text,
+    key: text,
+    check: { inspect: `/networks/${name}`, field, is },
+  });
+  const options = [
+    ...(Attachable ? [option('--attachable', 'Attachable', true)] : []),
+    ...(Internal ? [option('--internal', 'Internal', true)] : []),
+    ...(Options?.encrypted === undefined ? [] : [option('--opt encrypted', 'Options.encrypted', Options.encrypted)]),
+  ];
+  return optionGoals(name, options, (flags) => t`${name} has ${flags}`);
 }
 
 function objectGoals(before: Store, after: Store): Goal[] {
@@ -220,6 +198,15 @@ function objectGoals(before: Store, after: Store): Goal[] {
   ];
 }
 
-export function specGoals(before: Store, after: Store): Goal[] {
-  return [...objectGoals(before, after), ...after.services.flatMap((service) => serviceGoals(service, before, after))];
+export function specGoals(before: Store, after: Store): SpecGoals {
+  const storedIn = ({ secrets, configs }: Store) => [...secrets, ...configs];
+  const contents = storedIn(after)
+    .filter(({ ID }) => !storedIn(before).some((other) => other.ID === ID))
+    .map(({ Spec: { Name: name = '' } }) => t`the content of ${name}`);
+  const parts = [
+    { goals: objectGoals(before, after), unchecked: contents },
+    ...after.networks.filter(({ Id }) => !before.networks.some((other) => other.Id === Id)).map(networkGoals),
+    ...after.services.flatMap((service) => serviceGoals(service, before, after)),
+  ];
+  return { goals: parts.flatMap(({ goals }) => goals), unchecked: parts.flatMap(({ unchecked }) => unchecked) };
 }

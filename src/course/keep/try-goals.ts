@@ -1,4 +1,5 @@
 /** Derives a chapter's goals from its outcome, and tries them on copies of the cluster. */
+import { t } from '@lingui/core/macro';
 import { deepEqual } from '../../lib/deep-equal.ts';
 import { quoteForTrace } from '../../lib/text/quoting.ts';
 import type { GoalFault, TriedGoals } from '../../protocol/kept-lecture.ts';
@@ -12,6 +13,9 @@ import { proposeGoals } from '../goals/propose-goals.ts';
 import { STEP_TIMEOUT_SECONDS } from '../playtest/play-lesson.ts';
 import type { StepPlayer } from '../playtest/step-player.ts';
 import { clusterStateOf } from './cluster-state.ts';
+import { dockerCallsIn } from './docker-calls.ts';
+import { hintsFor } from './exercise-hints.ts';
+import { settingOf } from './service-options.ts';
 import { specGoals, storeOf } from './spec-goals.ts';
 
 /** `start` stands at the chapter's beginning, and is only copied. `end` is the cluster after the chapter. */
@@ -22,27 +26,54 @@ export async function tryGoals(
   isExercise: boolean,
 ): Promise<TriedGoals> {
   const [before, after] = [storeOf(start.world), storeOf(end)];
+  const specs = before && after ? specGoals(before, after) : { goals: [], unchecked: [] };
   const goals = [
     // Docker makes up the name of a container that was given none.
     ...proposeGoals(start.world.snapshot(), end.snapshot()).filter(
       ({ check }) => !('container' in check) || moves.some((move) => move.includes(check.container ?? '')),
     ),
-    ...(before && after ? specGoals(before, after) : []),
+    ...specs.goals,
   ];
+  const unchecked = [...specs.unchecked, ...uncheckedIn(moves)];
   const preparation = isExercise ? preparationFor(start.sandbox.runner, moves) : [];
-  const failed = (fault: GoalFault): TriedGoals => ({ goals, fault, preparation, needed: 0 });
+  const failed = (fault: GoalFault): TriedGoals => ({ goals, unchecked, hints: [], fault, preparation, needed: 0 });
   if (goals.length === 0) return failed({ is: 'none' });
   const solved = await attempt(start, goals, moves);
   if (!solved.wasDone) return failed({ is: 'unmet' });
   if ((await attempt(start, goals, [])).wasDone) return failed({ is: 'idle' });
-  let needed = 0;
+  const needed: string[] = [];
   for (const [index, move] of isExercise ? moves.entries() : []) {
     if (parseMove(move).kind === 'wait') continue;
     const partly = await attempt(start, goals, moves.toSpliced(index, 1));
-    if (!partly.wasDone) needed++;
+    if (!partly.wasDone) needed.push(move);
     else if (!deepEqual(outcomeOf(partly.world), outcomeOf(solved.world))) return failed({ is: 'loose', move });
   }
-  return { goals, fault: null, preparation, needed };
+  const namesIn = (world: World): string[] => world.snapshot().services.map(({ name }) => name);
+  const existing = namesIn(start.world);
+  const created = namesIn(end).filter((name) => !existing.includes(name));
+  // Where two commands do the same, neither is needed by itself.
+  const hints = isExercise ? hintsFor(needed.length > 0 ? needed : moves, created) : [];
+  return { goals, unchecked, hints, fault: null, preparation, needed: needed.length };
+}
+
+/** Of these objects, the goals check only the name, and the flags that are listed. */
+const NAMED_ONLY: Readonly<Record<string, readonly string[]>> = {
+  'docker run': ['--name', '--detach'],
+  'docker container run': ['--name', '--detach'],
+  'docker volume create': [],
+  'docker network create': ['--driver', '--attachable', '--internal', '--opt'],
+  'docker secret create': [],
+  'docker config create': [],
+};
+
+function uncheckedIn(moves: readonly string[]): string[] {
+  const settings = dockerCallsIn(moves).flatMap(({ command, flags }) => {
+    const checked = NAMED_ONLY[command];
+    if (!checked) return [];
+    const others = flags.filter((flag) => !checked.includes(flag)).map((flag) => settingOf(command, flag));
+    return command.endsWith(' run') ? [t`the image and the command of ${command}`, ...others] : others;
+  });
+  return [...new Set(settings)];
 }
 
 /** Returns the commands that bring a new shell on each of the moves' hosts to where the earlier chapters have left it. */

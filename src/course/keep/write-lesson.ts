@@ -112,6 +112,7 @@ function bodyOf(chapter: KeptChapter, { recap, commands, tried }: ChapterResult)
       ...(words.length > 0 ? words : [t`Meet the goals with commands of your own.`]),
       ...actions('do', tried?.preparation ?? []),
       ...goals,
+      ...(tried?.hints.length ? [fenced('hints', yaml(tried.hints))] : []),
       ...actions('solution', [...(tried?.preparation ?? []), ...moves]),
     ];
   const summary = recap.join(' ').trim();
@@ -142,9 +143,10 @@ function predict({ question, wrong }: Prediction, [lead, rest]: ChapterResult['r
     .map(name)
     .filter((say) => say !== '' && say !== right.say)
     .map((say) => ({ say }));
-  const { setting, value, commands } = asked ?? {};
+  const { about, setting, value, commands } = asked ?? {};
   const experiment = asked && {
     action: 'latest',
+    about,
     ...(commands ? { commands, ...(value && { value }) } : { setting, value }),
   };
   // Only tests and the course shuffle their answers.

@@ -1,6 +1,6 @@
 /** What a chapter shows in place of its commands once it is a question or an exercise. */
 import { t } from '@lingui/core/macro';
-import { Check, Circle, Plus, X } from 'lucide-react';
+import { Check, Circle, Lightbulb, Plus, TriangleAlert, X } from 'lucide-react';
 import type { JSX } from 'react';
 import type { DraftChapter } from '../../../course/keep/draft.ts';
 import type { Prediction } from '../../../course/keep/write-lesson.ts';
@@ -74,17 +74,33 @@ export function PredictionFields({ chapter: { prediction }, right, onChange }: P
 }
 
 export function GoalList({ tried }: { tried: TriedGoals | undefined }): JSX.Element {
+  const settings = tried?.unchecked.join('; ');
+  const hints = tried?.hints.filter(({ when }) => !when) ?? [];
   return (
     <fieldset aria-label={t`Goals`} className="min-w-0 flex-none space-y-1">
       <p className={`font-[650] ${tried?.fault ? 'text-danger' : ''}`}>
         {tried ? triedText(tried) : t`Trying the goals…`}
       </p>
+      {settings && (
+        <p className="flex items-baseline gap-2 wrap-anywhere">
+          <TriangleAlert size={12} aria-hidden="true" className="flex-none" />
+          {t`No goal checks: ${settings}`}
+        </p>
+      )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the list scrolls. */}
       <ul tabIndex={0} className="max-h-[max(96px,17dvh)] overflow-y-auto">
         {tried?.goals.map(({ say }) => (
           <li key={say} className="flex items-baseline gap-2 wrap-anywhere">
             <Circle size={12} aria-hidden="true" className="flex-none text-t3" />
             {say}
+          </li>
+        ))}
+        {hints.map(({ say }) => (
+          <li key={say} className="flex items-baseline gap-2 text-t2 wrap-anywhere">
+            <Lightbulb size={12} role="img" aria-label={t`Hint`} className="flex-none" />
+            <span>
+              <InlineText text={say} />
+            </span>
           </li>
         ))}
       </ul>
