@@ -27,7 +27,7 @@ export function draftOf({ chapters }: Lecture, title: string): Draft {
       key,
       isTicked: !FALSE_STARTS.includes(chapter.topic),
       words: '',
-      form: 'plain',
+      form: chapter.asked ? 'prediction' : 'plain',
       prediction: predictionFor(chapter),
     })),
   };
@@ -49,7 +49,12 @@ export function openingOf({ opening }: Lecture, { chapters }: Draft): Opening {
 
 export function planOf(lecture: Lecture, draft: Draft): ReplayPlan {
   const { end, unsteady } = lecture;
-  const chapters = tickedOf(draft).map(({ moves, failing, end, form }) => ({ moves, failing, end, form }));
+  const chapters = tickedOf(draft).map(({ moves, failing, end, form, asked }) => ({
+    moves,
+    failing,
+    end,
+    form: asked ? 'plain' : form,
+  }));
   return { opening: openingOf(lecture, draft), end, unsteady, chapters };
 }
 
@@ -89,8 +94,7 @@ function predictionFor(chapter: LectureChapter): Prediction {
   const { asked, topic, title, failing } = chapter;
   if (asked)
     return {
-      // The chapter's title has the question itself.
-      question: t`What would have happened?`,
+      question: asked.title,
       wrong: [t`Docker would refuse the change.`, t`Every run would take exactly the same time.`],
     };
   const refusal =

@@ -65,7 +65,8 @@ export function writeKeptLesson({ id, title, opening, chapters }: KeptLesson): s
     const before = view;
     view = chapter.shown?.view ?? view;
     const settings = settingsOf(chapter, view === before ? undefined : view);
-    const heading = name(chapter.title) || t`Step ${index + 1}`;
+    const isRepeated = chapter.asked && chapter.form === 'prediction' && chapter.title === chapter.prediction.question;
+    const heading = isRepeated ? t`What would have happened?` : name(chapter.title) || t`Step ${index + 1}`;
     return [`## ${heading}`, ...(settings ? [fenced('step', settings)] : []), ...bodyOf(chapter, result)];
   });
   return document({ id, title: name(title) || t`Untitled lesson`, lecture: true, ...startOf(opening) }, steps);
@@ -103,7 +104,9 @@ function bodyOf(chapter: KeptChapter, { recap, commands, tried }: ChapterResult)
       ...words,
       // The question only says "these commands".
       ...(asked.commands ? [fenced('text', withoutFences(asked.commands.trim().split('\n')))] : []),
-      predict(prediction, [asked.answer[0] ?? '', asked.answer.slice(1).join(' ')], asked),
+      form === 'prediction'
+        ? predict(prediction, [asked.answer[0] ?? '', asked.answer.slice(1).join(' ')], asked)
+        : prose(asked.answer.join(' ')),
     ];
   if (form === 'prediction')
     return [...words, predict(prediction, answerOf({ recap, commands })), ...actions('do', moves), ...goals];

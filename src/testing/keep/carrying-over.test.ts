@@ -97,7 +97,14 @@ test('clicks, the Browser, a followed request, the view and a What if', async ()
   const actedAt = (await teacher.snapshot()).now;
   await teacher.talk(600);
   await teacher.type('docker service scale web=2', 10, 'node2');
-  const question = { is: 'asked', actedAt, title: 'What if?', setting: 'heartbeat', value: '1' } as const;
+  const question = {
+    is: 'asked',
+    actedAt,
+    title: 'What if?',
+    setting: 'heartbeat',
+    value: '1',
+    about: ['power-off node1'],
+  } as const;
   await teacher.call({ call: 'note', note: { ...question, answer: ['It is faster.', 'By far.'] } });
   const kept = await teacher.keep();
   expect(kept.replay.difference).toBeNull();
@@ -113,8 +120,16 @@ test('clicks, the Browser, a followed request, the view and a What if', async ()
   expect(browser!.url).toBe('http://node2/');
   expect([request!.follow, buttonsOf(request!)[0]]).toEqual([true, { kind: 'request', host: 'node4', port: 80 }]);
   expect(failure).toMatchObject({ view: 'raft', layers: { gossip: 'on', volumes: 'off' } });
-  expect(whatIf!.predict).toMatchObject({ because: 'By far.', experiment: { setting: 'heartbeat', value: '1' } });
+  expect(whatIf!.predict).toMatchObject({
+    because: 'By far.',
+    experiment: { setting: 'heartbeat', value: '1', about: ['power-off node1'] },
+  });
+  // The grading lists the question without its step's title.
+  expect(whatIf!.predict!.question).toBe('What if?');
   expect(kept.source.match(/What if\?/g)).toHaveLength(1);
+  const told = await teacher.keep((draft) => withChapter(draft, 4, { form: 'plain' }));
+  expect(told.source).toMatch(/## What if\?[^#]*\n\nIt is faster\. By far\.\n/);
+  expect(told.lesson.steps[4]!.predict).toBeUndefined();
   // The ten minutes of talking are left out.
   expect(kept.replay.chapters.at(-1)!.ended.at).toBeLessThan(180e6);
 });

@@ -38,7 +38,7 @@ export function ChapterPage({ draft, chapter, exits }: Props): JSX.Element {
   const formButton = (wanted: DraftChapter['form'], label: string): JSX.Element => (
     <Button
       aria-pressed={form === wanted}
-      disabled={!isTicked || moves.length === 0}
+      disabled={!isTicked || (moves.length === 0 && !(asked && wanted === 'prediction'))}
       onClick={() => change({ form: form === wanted ? 'plain' : wanted })}
     >
       {label}
@@ -83,8 +83,8 @@ export function ChapterPage({ draft, chapter, exits }: Props): JSX.Element {
           <ChapterPicture link={replayed.link} chapter={chapter} replayed={pictured} plays={plays} />
         )}
       </div>
-      {isTicked && asked?.commands && <Transcript chapter={chapter} result={result} />}
-      {isTicked && (asked || form === 'prediction') ? (
+      {isTicked && form === 'prediction' && asked?.commands && <Transcript chapter={chapter} result={result} />}
+      {isTicked && form === 'prediction' ? (
         <PredictionFields
           chapter={chapter}
           right={(asked?.answer ?? (result && answerOf(result)))?.[0] ?? ''}

@@ -48,10 +48,10 @@ function sameText({ unsteady }: Replayed): string {
     : t`The replay ends as your class did.`;
 }
 
-function problemOf({ form, asked, prediction }: DraftChapter, tried: TriedGoals | undefined): string | null {
+function problemOf({ form, prediction }: DraftChapter, tried: TriedGoals | undefined): string | null {
   if (form === 'exercise') return tried?.fault ? triedText(tried) : null;
   const isIncomplete = prediction.question.trim() === '' || prediction.wrong.every((answer) => answer.trim() === '');
-  return (asked || form === 'prediction') && isIncomplete ? t`Write a question and at least one wrong answer.` : null;
+  return form === 'prediction' && isIncomplete ? t`Write a question and at least one wrong answer.` : null;
 }
 
 function differenceText(difference: LectureDifference): string {
