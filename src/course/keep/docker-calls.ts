@@ -23,7 +23,8 @@ export function dockerCallsIn(moves: readonly string[]): DockerCall[] {
 }
 
 function simpleCommandsIn(node: SyntaxNode): string[][] {
-  const found = node.type === 'Command' && node.name ? [[node.name, ...node.args].map(({ value }) => value)] : [];
+  const words = node.type === 'Command' ? [node.name, ...node.args] : [];
+  const found = [words.flatMap((word) => (word?.type === 'Word' ? word.value : []))];
   forEachChild(node, (child) => void found.push(...simpleCommandsIn(child)));
   return found;
 }

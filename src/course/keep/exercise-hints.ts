@@ -19,7 +19,7 @@ export function hintsFor(needed: readonly string[], created: readonly string[]):
       ...(commands ? [t`Use ${commands}.`] : []),
       ...(hasFault ? [t`Cause a fault: select a node or a task to see what you can do to it.`] : []),
     ],
-    [...byCommand].flatMap(([command, same]) => needsOf(command, same)),
+    [...byCommand].flatMap(([command, same]) => flagsOf(command, same)),
   ];
   return [
     ...containerHint(calls, created),
@@ -27,13 +27,13 @@ export function hintsFor(needed: readonly string[], created: readonly string[]):
   ];
 }
 
-function needsOf(name: string, calls: readonly DockerCall[]): string[] {
+function flagsOf(name: string, calls: readonly DockerCall[]): string[] {
   const command = code(name);
   const names = new Set(calls.flatMap((call) => call.flags).filter((flag) => !COSMETIC.includes(flag)));
   const flags = joinNames([...names].map(code));
   const hasCommand = name === SERVICE_CREATE && calls.some(({ args }) => args.length > 1);
   return [
-    ...(flags ? [t`${command} needs ${flags}.`] : []),
+    ...(flags ? [t`The solution uses ${command} with ${flags}.`] : []),
     ...(hasCommand ? [t`The container's command goes after the image.`] : []),
   ];
 }

@@ -84,11 +84,11 @@ test('hints name the commands and then their flags, but no values', () => {
   const { steps } = kept.lesson;
   expect(steps[0]!.clues).toEqual([
     'Use `docker service create`.',
-    "`docker service create` needs `--name`. The container's command goes after the image.",
+    "The solution uses `docker service create` with `--name`. The container's command goes after the image.",
   ]);
   expect(steps[0]!.hints).toMatchObject([{ say: expect.stringContaining('`docker run`') }]);
-  expect(steps[1]!.clues![1]).toBe('`docker network create` needs `--driver` and `--attachable`.');
+  expect(steps[1]!.clues![1]).toBe('The solution uses `docker network create` with `--driver` and `--attachable`.');
   expect(steps[2]!.clues).toEqual(['Use `docker secret create`.']);
-  expect(steps[4]!.clues![1]).toBe('`docker service update` needs `--args`.');
+  expect(steps[4]!.clues![1]).toBe('The solution uses `docker service update` with `--args`.');
   expect(steps[4]!.hints ?? []).toEqual([]);
 });

@@ -84,7 +84,7 @@ export function GoalList({ tried }: { tried: TriedGoals | undefined }): JSX.Elem
       {settings && (
         <p className="flex items-baseline gap-2 wrap-anywhere">
           <TriangleAlert size={12} aria-hidden="true" className="flex-none" />
-          {t`No goal checks: ${settings}`}
+          {t`Not checked: ${settings}`}
         </p>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the list scrolls. */}
