@@ -140,3 +140,34 @@ test('a file of nano, a What if and a question survive a reload, and the lesson 
   await playStep(swarm, column.region);
   expect((await swarm.run('node1', 'docker config inspect --pretty motd')).screen).toContain('hello [class]');
 });
+
+test('the edits survive a reload, the words are masked, and the exercise has hints', async ({ swarm, browser }) => {
+  test.slow();
+  const { page } = swarm;
+  const keep = new KeepPage(swarm);
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await swarm.open();
+  const flags = '--name cache --ulimit nofile=1024';
+  await type(swarm, 'node1', `docker service create -d ${flags} redis:7 redis-server --requirepass Herbst2026qZ`, 20);
+  await keep.open();
+  await keep.screen.getByLabel('Lesson title').fill('Week 7');
+  await button(keep.chapter, 'Make it an exercise').click();
+  await keep.chapter.getByLabel('Your own words').fill('The password is Herbst2026qZ.');
+  await expect(keep.screen).toContainText('Saved under Teach.', { timeout: 60_000 });
+  await button(keep.screen, 'Close').click();
+  await type(swarm, 'node1', 'docker service scale -d web=2', 20);
+  await page.reload();
+
+  await keep.open();
+  await keep.expectSameEnd();
+  await expect(keep.chapters).toHaveText([/The service cacheExercise/, /web scales to 2/]);
+  await expect(keep.chapter.getByLabel('Your own words')).toHaveValue('The password is Herbst2026qZ.');
+  await expect(keep.chapter).toContainText('Not checked: --ulimit');
+  const student = await openAsStudent(browser, await keep.share('Week 7'));
+  await expect(student.region).toContainText('The password is placeholder1.');
+  await expect(student.region).toContainText('cache runs the command redis-server --requirepass placeholder1');
+  await type(student.swarm, 'node1', 'docker run -d --name cache redis:7', 20);
+  await expect(student.region).toContainText('This exercise asks for a service');
+  await student.region.getByRole('button', { name: /^Hint/ }).click();
+  await expect(student.region).toContainText('Use docker service create.');
+});

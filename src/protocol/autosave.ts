@@ -31,6 +31,8 @@ export interface SavedView {
   step?: number;
   /** The id of the student whose assignment the cluster was made for. */
   student?: string | null;
+  /** The edits in Keep as a lesson. */
+  keepDraft?: unknown;
   [more: string]: unknown;
 }
 

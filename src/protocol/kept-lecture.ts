@@ -41,6 +41,8 @@ export type FalseStart = 'failed' | 'undone' | 'unwritable';
 export interface LectureChapter {
   title: string;
   topic: Topic;
+  /** The time of its first action, or of the one that a What if is about. */
+  at: Micros;
   moves: readonly string[];
   /** Those of its commands that failed in class. */
   failing: readonly string[];

@@ -137,7 +137,15 @@ function falseStartChapter(observed: Observed, topic: FalseStart): LectureChapte
     undone: t`An action that was undone`,
     unwritable: t`No lesson can do this: ${name}`,
   };
-  return { title: titles[topic], topic, moves, failing: topic === 'failed' ? moves : [], shown: null, end: null };
+  return {
+    title: titles[topic],
+    topic,
+    at: observed.action.at,
+    moves,
+    failing: topic === 'failed' ? moves : [],
+    shown: null,
+    end: null,
+  };
 }
 
 /** The teacher may have tried many values of a setting. The last one counts. */
@@ -147,7 +155,16 @@ function latestQuestions(asked: readonly AskedNote[]): AskedNote[] {
 }
 
 function questionChapter(asked: AskedNote): LectureChapter {
-  return { title: asked.title, topic: 'what-if', moves: [], failing: [], shown: null, asked, end: null };
+  return {
+    title: asked.title,
+    topic: 'what-if',
+    at: asked.actedAt,
+    moves: [],
+    failing: [],
+    shown: null,
+    asked,
+    end: null,
+  };
 }
 
 function isFollowed({ action, move, until }: Observed, { followed }: Remarks): boolean {
@@ -177,6 +194,7 @@ function chapterOf({ subject, names, members, follows }: Group, { shown }: Remar
   return {
     title: subject?.title([...names], last.nodes) ?? commandTitle(first),
     topic: subject?.topic ?? 'other',
+    at: first.action.at,
     moves: members.flatMap((member) => [member.move ?? [], waitAfter(member, member === last, waits)].flat()),
     failing: members.flatMap((member) =>
       hasFailed(member) || member.move?.includes(': timeout ') ? member.move! : [],

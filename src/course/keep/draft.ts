@@ -1,4 +1,4 @@
-/** The teacher's edits to a kept lecture. Each returns a new draft, so that Undo is a list of them. */
+/** A kept lecture as the teacher edits it. Each change returns a new draft. */
 import { t } from '@lingui/core/macro';
 import type { Lecture, LectureChapter, Opening, ReplayPlan, Topic } from '../../protocol/kept-lecture.ts';
 import { PLACEMENT } from '../../protocol/replay.ts';

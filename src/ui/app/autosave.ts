@@ -11,6 +11,7 @@ import { HOME_CLUSTER_KEY, LAST_CLUSTER_KEY } from '../state/activity/first-reco
 import { useClusterOwner } from '../state/cluster-owner.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { waitForClusterState } from '../state/first-paint.ts';
+import { useKeepDraft } from '../state/keep-draft.ts';
 import { setSaveFailure, showAutosaveNotice, useOpening } from '../state/opening.ts';
 import { askForPersistentStorage } from '../state/persistent-storage.ts';
 import { hasUnsavedWork, protectWork } from '../state/unsaved-work.ts';
@@ -35,7 +36,7 @@ export async function startAutosave(link: WorkerConnection): Promise<void> {
   onMessage('history-full', () => showAutosaveNotice({ is: 'history full' }));
   await waitForClusterState(() => useCluster.getState().snapshot !== null);
   useCluster.subscribe(({ view }, before) => view !== before.view && sendSavedView());
-  for (const store of [useActivity, useBookmarks, useClusterOwner]) store.subscribe(sendSavedView);
+  for (const store of [useActivity, useBookmarks, useClusterOwner, useKeepDraft]) store.subscribe(sendSavedView);
   sendSavedView();
   const { kept: isSaved, besideNewer } = await call({ call: 'keep' });
   if (!isSaved) return;
@@ -78,6 +79,7 @@ function currentView(): SavedView {
     title,
     [SAVED_VIEW_KEY]: useCluster.getState().view,
     marks: exportBookmarks(),
+    keepDraft: useKeepDraft.getState().keepDraft,
     student,
     record,
     ...state.details,

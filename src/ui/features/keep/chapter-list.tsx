@@ -1,9 +1,9 @@
 /** The chapters of the lecture, each with the box that keeps it in the lesson. */
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { type Draft, type DraftChapter, labelsOf, withChapter } from '../../../course/keep/draft.ts';
+import { type Draft, type DraftChapter, labelsOf } from '../../../course/keep/draft.ts';
 import { Tag } from '../../components/tag.tsx';
-import { edit, selectChapter } from './keep-state.ts';
+import { changeChapter, selectChapter } from './keep-state.ts';
 
 export function ChapterList({
   draft,
@@ -47,7 +47,7 @@ function Row({ chapter, isSelected }: { chapter: DraftChapter; isSelected: boole
           aria-label={t`Keep: ${title}`}
           checked={isTicked}
           disabled={topic === 'unwritable'}
-          onChange={({ target: { checked } }) => edit((draft) => withChapter(draft, key, { isTicked: checked }))}
+          onChange={({ target: { checked } }) => changeChapter(key, { isTicked: checked })}
           className="size-[18px] accent-accent"
         />
       </label>

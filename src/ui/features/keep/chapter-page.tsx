@@ -3,14 +3,8 @@ import { t } from '@lingui/core/macro';
 import { Merge, Play } from 'lucide-react';
 import { type ComponentProps, type JSX, useState } from 'react';
 import { parseMove } from '../../../course/format/move.ts';
-import {
-  type Draft,
-  type DraftChapter,
-  joinedWithEarlier,
-  joinTarget,
-  labelsOf,
-  withChapter,
-} from '../../../course/keep/draft.ts';
+import { type Draft, type DraftChapter, joinTarget, labelsOf } from '../../../course/keep/draft.ts';
+import type { ChapterChange } from '../../../course/keep/edits.ts';
 import { answerOf, type ChapterResult, transcriptOf } from '../../../course/keep/write-lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { CommandBlock } from '../../components/command-block.tsx';
@@ -18,7 +12,7 @@ import { card, well } from '../../components/surfaces.ts';
 import { ChapterButtons } from '../../player/handout/hand-out-buttons.tsx';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { ChapterPicture } from './chapter-picture.tsx';
-import { edit, useKeep } from './keep-state.ts';
+import { changeChapter, joinChapter, useKeep } from './keep-state.ts';
 import { GoalList, PredictionFields } from './student-forms.tsx';
 
 interface Props {
@@ -33,8 +27,7 @@ export function ChapterPage({ draft, chapter, exits }: Props): JSX.Element {
   const isWriting = useKeep((state) => state.isWriting);
   const [played, setPlayed] = useState({ key, times: 0 });
   const result = isTicked ? replayed?.chapters.get(key) : undefined;
-  const change = (fields: Partial<DraftChapter>, field?: string): void =>
-    edit((before) => withChapter(before, key, fields), field && `${key} ${field}`);
+  const change = (fields: ChapterChange, field?: string): void => changeChapter(key, fields, field);
   const formButton = (wanted: DraftChapter['form'], label: string): JSX.Element => (
     <Button
       aria-pressed={form === wanted}
@@ -66,7 +59,7 @@ export function ChapterPage({ draft, chapter, exits }: Props): JSX.Element {
             icon={Merge}
             disabled={!isTicked || !joinTarget(draft, key)}
             tooltip={t`Make this part of the chapter before it`}
-            onClick={() => edit((before) => joinedWithEarlier(before, key))}
+            onClick={() => joinChapter(key)}
           >
             {t`Join`}
           </Button>

@@ -16,10 +16,10 @@ import { ChapterList } from './chapter-list.tsx';
 import { ChapterPage } from './chapter-page.tsx';
 import {
   beginKeeping,
-  edit,
   handOver,
   type RecapOf,
   redoEdit,
+  renameLesson,
   selectChapter,
   selectedIn,
   storeLesson,
@@ -68,7 +68,7 @@ export function KeepScreen({ recapOf, onEdit }: Props): JSX.Element {
                 aria-label={t`Lesson title`}
                 maxLength={200}
                 value={draft.title}
-                onChange={({ target: { value: title } }) => edit((before) => ({ ...before, title }), 'title')}
+                onChange={({ target }) => renameLesson(target.value)}
                 className="mr-auto max-w-full min-w-40 border-b border-dashed border-line2 bg-transparent text-title font-bold [field-sizing:content] phone:order-1 phone:min-h-11 phone:basis-full"
               />
               <IconButton icon={Undo2} aria-label={t`Undo`} disabled={edits.length === 0} onClick={undoEdit} />

@@ -1,12 +1,13 @@
 // @module-tag slow
 /** The Keep screen's state, with a session in place of the worker. */
 import { beforeEach, expect, test, vi } from 'vitest';
-import { type DraftChapter, withChapter } from '../../../course/keep/draft.ts';
 import { Teacher } from '../../../testing/keep/teacher.ts';
+import sample from '../../../testing/testdata/saved-activities/keep-draft.json' with { type: 'json' };
 import { recapOf } from '../../app/course/chapter-recap.ts';
 import { deleteUserLesson, useUserLessons } from '../../player/store/user-lessons.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { beginKeeping, edit, setPrivateValues, useKeep } from './keep-state.ts';
+import { saveKeepDraft, useKeepDraft } from '../../state/keep-draft.ts';
+import { beginKeeping, changeChapter, renameLesson, setPrivateValues, undoEdit, useKeep } from './keep-state.ts';
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 vi.mock('../../state/worker-client.ts', () => ({ call: (call: never) => teacher.call(call), onSession: () => {} }));
@@ -14,8 +15,6 @@ vi.mock('../../state/worker-client.ts', () => ({ call: (call: never) => teacher.
 const PASSWORD = 'Sommer2026xK9';
 let teacher: Teacher;
 
-const change = (key: number, fields: Partial<DraftChapter>): void => edit((draft) => withChapter(draft, key, fields));
-const rename = (title: string): void => edit((draft) => ({ ...draft, title }));
 const stored = (): string[] => useUserLessons.getState().lessons.map(({ source }) => source!);
 
 function written(): Promise<string> {
@@ -37,8 +36,8 @@ beforeEach(async () => {
 });
 
 test('every text that the teacher types gets the placeholders of the commands', async () => {
-  rename(`Week ${PASSWORD}`);
-  change(0, {
+  renameLesson(`Week ${PASSWORD}`);
+  changeChapter(0, {
     title: `Use ${PASSWORD}`,
     words: `The database password is ${PASSWORD}. Set PIN=7 in week 7.`,
     form: 'prediction',
@@ -55,4 +54,62 @@ test('every text that the teacher types gets the placeholders of the commands', 
   setPrivateValues(false);
   expect(await written()).toBe(source);
   expect(stored()).toEqual([source]);
+});
+
+test('the edits stay when the lecture goes on, and the earlier lesson is not overwritten', async () => {
+  renameLesson('Week 7');
+  changeChapter(0, { words: 'Start a database.', form: 'exercise' });
+  const first = await written();
+  expect(await open()).toBe(first);
+  expect(stored()).toEqual([first]);
+
+  await teacher.type('docker service scale -d db=2', 20);
+  await open();
+  expect(useKeep.getState().draft).toMatchObject({
+    title: 'Week 7',
+    chapters: [
+      { words: 'Start a database.', form: 'exercise' },
+      { words: '', form: 'plain' },
+    ],
+  });
+  expect(stored()).toEqual([first]);
+  changeChapter(1, { words: 'Two of them.' });
+  const second = await written();
+  expect(stored()).toEqual([first, second]);
+});
+
+/** The page loses its state, and the autosave returns what it was given. */
+function reload(keepDraft: unknown = JSON.parse(JSON.stringify(useKeepDraft.getState().keepDraft))): Promise<string> {
+  useCluster.setState(({ sessionNumber }) => ({ sessionNumber: sessionNumber + 1 }));
+  saveKeepDraft(keepDraft);
+  return open();
+}
+
+test('after a reload, the edits continue in the same lesson, and can be undone', async () => {
+  renameLesson('Week 7');
+  changeChapter(0, { words: `Use ${PASSWORD}.` });
+  const before = await written();
+  expect(await reload()).toBe(before);
+  undoEdit();
+  const undone = await written();
+  expect(undone).not.toContain('Use placeholder');
+  expect(stored()).toEqual([undone]);
+});
+
+test('a saved draft opens, whatever is unknown or damaged in it', async () => {
+  await teacher.type('docker service scale -d db=2', 20);
+  await reload({ ...sample, edits: [{ is: 'from a later release' }, ...sample.edits] });
+  expect(useKeep.getState().draft).toMatchObject({
+    title: 'Week 7',
+    chapters: [{ title: 'Two databases', words: 'Start one.', form: 'prediction', prediction: { wrong: ['None'] } }],
+  });
+  await reload({ edits: 7 });
+  expect(useKeep.getState().draft!.chapters).toHaveLength(2);
+});
+
+test('texts are not stored if another cluster has opened before they are masked', async () => {
+  changeChapter(0, { words: `Use ${PASSWORD}.` });
+  useCluster.setState(({ sessionNumber }) => ({ sessionNumber: sessionNumber + 1 }));
+  await teacher.call({ call: 'load', start: '1+1', paused: true });
+  expect([stored(), useKeepDraft.getState().keepDraft]).toEqual([[], undefined]);
 });

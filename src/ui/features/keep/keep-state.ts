@@ -1,30 +1,31 @@
 /**
  * The state of the Keep screen. The draft is the lecture with the teacher's edits applied in order, so Undo drops the last
- * one. Each change to what is played starts a new replay. An edited or used lesson is stored under Your lessons.
+ * one. Each change to what is played starts a new replay. The edits are saved with the cluster, and an edited or
+ * used lesson is stored under Your lessons.
  */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import { i18n } from '#i18n';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { newFileId } from '../../../course/format/lesson-id.ts';
-import { type Draft, type DraftChapter, draftOf, openingOf, planOf, tickedOf } from '../../../course/keep/draft.ts';
+import { type Draft, type DraftChapter, openingOf, planOf, tickedOf } from '../../../course/keep/draft.ts';
+import { type ChapterChange, chapterIdsOf, type Edit, editedDraft } from '../../../course/keep/edits.ts';
 import { type ChapterResult, writeKeptLesson } from '../../../course/keep/write-lesson.ts';
 import { deepEqual } from '../../../lib/deep-equal.ts';
+import { fnv } from '../../../lib/fnv.ts';
 import type { KeptValues } from '../../../protocol/import.ts';
 import type { Lecture, LectureReplay, ReplayedChapter } from '../../../protocol/kept-lecture.ts';
 import { markdownDraft, newLessonId, saveUserLesson, useUserLessons } from '../../player/store/user-lessons.ts';
-import { historyKey, useCluster } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { saveKeepDraft } from '../../state/keep-draft.ts';
 import { publishedTexts } from '../../state/published-texts.ts';
 import { call } from '../../state/worker-client.ts';
 import { maskedDraft } from './masked-draft.ts';
+import { type SavedDraft, savedDraft } from './saved-draft.ts';
 
 export type RecapOf = (chapter: ReplayedChapter) => ChapterResult['recap'];
 
-interface Edit {
-  apply(draft: Draft): Draft;
-  /** The keystrokes in one field are one edit. */
-  field?: string | undefined;
-}
+type StoredLesson = NonNullable<SavedDraft['lesson']>;
 
 export interface Replayed extends Omit<LectureReplay, 'chapters'> {
   /** The plan that was played, as JSON. */
@@ -72,50 +73,60 @@ export const useKeep = create<KeepState>()(() => EMPTY);
 
 const { getState: get, setState: set } = useKeep;
 
-/** What is being kept: a state of the history, and the ids of its lesson. */
-let kept: { session: number; history: string; lessonId: string; fileId: string; title: string; recapOf: RecapOf };
+/** What is being kept. `isWanted` is true once the teacher has edited or used this lesson. */
+let kept: { session: number; title: string; lesson: StoredLesson; isWanted: boolean; recapOf: RecapOf };
+/** The text field of the last edit. Its keystrokes are one edit. */
+let lastField: string | undefined;
 /** The worker's run that is awaited, and the plan that it plays. */
 let awaited: { run: string; plan: string } | null = null;
 let runs = 0;
 /** The latest draft whose lesson is to be written, and the worker's call that masks a draft. */
 let writing: { draft: Draft } | null = null;
 let masking: Promise<Draft> | undefined;
-let storedSource: string | undefined;
 
-const isAsStored = (): boolean =>
-  useUserLessons.getState().lessons.some(({ id, source }) => id === kept.lessonId && source === storedSource);
+const hasCluster = (): boolean => kept.session === useCluster.getState().sessionNumber;
 
-/** Reads the current branch. The edits stay if it gives the same chapters as last time. */
+const isAsStored = ({ id, source }: StoredLesson): boolean =>
+  source === null || useUserLessons.getState().lessons.some((one) => one.id === id && fnv(one.source ?? '') === source);
+
+/** Reads the current branch, and continues the cluster's draft. */
 export function beginKeeping(recapOf: RecapOf): void {
-  const history = historyKey(useCluster.getState());
-  const before = get().lecture && kept.history === history ? get() : null;
-  const date = new Date().toLocaleDateString(i18n.locale, { dateStyle: 'long' });
-  const fresh = {
-    session: useCluster.getState().sessionNumber,
-    history,
-    lessonId: newLessonId(),
-    fileId: newFileId(),
-    title: t`Lecture of ${date}`,
-    recapOf,
-  };
-  set({ ...EMPTY, privateValues: before?.privateValues ?? false });
+  const session = useCluster.getState().sessionNumber;
+  set({ ...EMPTY, privateValues: savedDraft()?.privateValues ?? false });
   void read((lecture) => {
-    const movesOf = ({ chapters }: Lecture): string =>
-      JSON.stringify(chapters.map(({ title, moves }) => [title, moves.filter((move) => !move.startsWith('wait '))]));
-    if (before?.lecture && movesOf(before.lecture) === movesOf(lecture)) {
-      const { edits, undone, selected, isStored } = before;
-      set({ edits, undone, selected, isStored: isStored && isAsStored() });
-      // What the teacher has since written in the Markdown editor stays, and further edits go to a new lesson.
-      if (isStored && !isAsStored()) kept = fresh;
-    } else {
-      kept = fresh;
-      set({ selected: Math.max(0, tickedOf(draftOf(lecture, ''))[0]?.key ?? 0) });
-    }
+    const saved = savedDraft();
+    const ids = chapterIdsOf(lecture);
+    const hash = fnv(JSON.stringify([ids, lecture.actions]));
+    // The stored lesson stays as it is if the lecture has gone on, because students may have it, or if it was changed in
+    // the Markdown editor. Further edits then go to a new lesson.
+    const earlier = saved?.lesson?.lecture === hash && isAsStored(saved.lesson) ? saved.lesson : null;
+    const lesson = earlier ?? { id: newLessonId(), fileId: newFileId(), lecture: hash, source: null };
+    const date = new Date().toLocaleDateString(i18n.locale, { dateStyle: 'long' });
+    kept = { session, title: saved?.title ?? t`Lecture of ${date}`, lesson, isWanted: earlier !== null, recapOf };
+    lastField = undefined;
+    const edits = saved?.edits ?? [];
+    const shown = ids.indexOf(saved?.selected ?? '');
+    set({ edits, selected: shown >= 0 ? shown : (tickedOf(editedDraft(lecture, '', edits))[0]?.key ?? 0) });
   });
+}
+
+function saveDraft(): void {
+  const { lecture, edits, selected, privateValues } = get();
+  if (!lecture || !hasCluster()) return;
+  const { title, lesson, isWanted } = kept;
+  const shown = chapterIdsOf(lecture)[selected] ?? '';
+  saveKeepDraft({
+    title,
+    edits: [...edits],
+    selected: shown,
+    privateValues,
+    lesson: isWanted ? lesson : null,
+  } satisfies SavedDraft);
 }
 
 export function setPrivateValues(privateValues: KeptValues): void {
   set({ privateValues, lesson: null });
+  saveDraft();
   void read();
 }
 
@@ -158,7 +169,7 @@ async function read(onRead?: (lecture: Lecture) => void): Promise<void> {
 function update(): void {
   const { lecture, edits, replayed } = get();
   if (!lecture) return;
-  const draft = edits.reduce((before, { apply }) => apply(before), draftOf(lecture, kept.title));
+  const draft = editedDraft(lecture, kept.title, edits);
   const plan = JSON.stringify(planOf(lecture, draft));
   const canPlay = tickedOf(draft).length > 0 && awaited?.plan !== READING;
   set({ draft });
@@ -171,7 +182,7 @@ function update(): void {
 /** Masks the teacher's texts, and only then writes the lesson, so that no exit and no stored copy has them unmasked. */
 async function write(lecture: Lecture, draft: Draft, replayed: Replayed): Promise<void> {
   // The worker can mask only the values of the cluster that it has.
-  const isWanted = (): boolean => writing === own && kept.session === useCluster.getState().sessionNumber;
+  const isWanted = (): boolean => writing === own && hasCluster();
   const own = { draft };
   writing = own;
   set({ isWriting: true });
@@ -184,10 +195,10 @@ async function write(lecture: Lecture, draft: Draft, replayed: Replayed): Promis
     if (!isWanted()) return;
     const chapters = tickedOf(masked).map((chapter) => [chapter, replayed.chapters.get(chapter.key)!] as const);
     const opening = openingOf(lecture, draft);
-    const source = writeKeptLesson({ id: kept.fileId, title: masked.title, opening, chapters });
+    const source = writeKeptLesson({ id: kept.lesson.fileId, title: masked.title, opening, chapters });
     const hasMaskedTexts = !deepEqual(masked, draft);
-    set({ lesson: markdownDraft(source, kept.lessonId), isWriting: false, hasMaskedTexts, failure: '' });
-    if (get().edits.length > 0 || get().isStored) storeLesson();
+    set({ lesson: markdownDraft(source, kept.lesson.id), isWriting: false, hasMaskedTexts, failure: '' });
+    if (kept.isWanted) storeLesson();
   } catch (error) {
     if (isWanted()) set({ lesson: null, isWriting: false, failure: messageOf(error) });
   }
@@ -213,37 +224,55 @@ export function storeLesson(): void {
   const { lesson } = get();
   if (!lesson) return;
   saveUserLesson(lesson);
-  storedSource = lesson.source;
+  kept = { ...kept, isWanted: true, lesson: { ...kept.lesson, source: fnv(lesson.source ?? '') } };
   set({ isStored: true });
+  saveDraft();
 }
 
 /** The Markdown editor takes the lesson over, so this screen must not overwrite it later. */
 export function handOver(): string {
   storeLesson();
   set(EMPTY);
-  return kept.lessonId;
+  return kept.lesson.id;
 }
 
-export function edit(apply: Edit['apply'], field?: string): void {
-  const { edits } = get();
-  const continues = field !== undefined && edits.at(-1)?.field === field;
-  set({ edits: [...(continues ? edits.slice(0, -1) : edits), { apply, field }], undone: [] });
+function setEdits(edits: readonly Edit[], undone: readonly Edit[], field?: string): void {
+  lastField = field;
+  kept.isWanted = true;
+  set({ edits, undone });
+  saveDraft();
   update();
+}
+
+function add(edit: Edit, field?: string): void {
+  const { edits } = get();
+  setEdits([...(field !== undefined && field === lastField ? edits.slice(0, -1) : edits), edit], [], field);
+}
+
+const idOf = (key: number): string => chapterIdsOf(get().lecture!)[key]!;
+
+export const renameLesson = (title: string): void => add({ is: 'title', title }, 'title');
+export const joinChapter = (key: number): void => add({ is: 'join', chapter: idOf(key) });
+
+/** `field` names the text that was typed into. */
+export function changeChapter(key: number, change: ChapterChange, field?: string): void {
+  add({ is: 'change', chapter: idOf(key), change }, field && `${key} ${field}`);
 }
 
 export function undoEdit(): void {
   const { edits, undone } = get();
-  set({ edits: edits.slice(0, -1), undone: [...undone, ...edits.slice(-1)] });
-  update();
+  if (edits.length > 0) setEdits(edits.slice(0, -1), [...undone, ...edits.slice(-1)]);
 }
 
 export function redoEdit(): void {
   const { edits, undone } = get();
-  set({ edits: [...edits, ...undone.slice(-1)], undone: undone.slice(0, -1) });
-  update();
+  if (undone.length > 0) setEdits([...edits, ...undone.slice(-1)], undone.slice(0, -1));
 }
 
-export const selectChapter = (selected: number): void => set({ selected });
+export function selectChapter(selected: number): void {
+  set({ selected });
+  saveDraft();
+}
 
 /** A chapter that has been joined to an earlier one is shown as part of that. */
 export const selectedIn = ({ chapters }: Draft, selected: number): DraftChapter | undefined =>
