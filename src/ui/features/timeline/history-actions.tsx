@@ -61,7 +61,8 @@ export function HistoryActions(): JSX.Element {
   const isExpanded = (entry: ActionEntry): boolean => entry.key === action || (joint !== null && entry.joint === joint);
   const firstExpanded = entries.find(isExpanded);
   const scrollRefOf = (entry: ActionEntry) => {
-    if (chosen) return entry.key === action ? scrollToElement : null;
+    // An expanded step comes into view in place of its action, because a low panel has no room for both.
+    if (chosen) return entry.key === action && step === null ? scrollToElement : null;
     return entry === firstExpanded ? scrollListTo : null;
   };
   const current = useCluster((state) =>
@@ -126,7 +127,11 @@ function Steps({ entry: { after, chapters }, upTo, isCurrent, open, onOpen }: St
   return (
     <ol className="pb-1 pl-4">
       {chapters.map(({ label, from, duration, continues }, index) => (
-        <li key={`${from} ${label}`} aria-current={index === current && 'step'}>
+        <li
+          key={`${from} ${label}`}
+          ref={index === open ? scrollToElement : null}
+          aria-current={index === current && 'step'}
+        >
           <ExpandButton isOpen={index === open} onClick={() => onOpen(index === open ? null : index)}>
             <span className={index === current ? 'font-semibold text-accent' : ''}>{label}</span>
             {duration !== null && <span className="text-small text-t3">{durationText(duration)}</span>}
