@@ -47,7 +47,12 @@ const ADDRESSES: [address: string, kind: string, shows: Step, resumes?: string][
   [sample('saved-f9d5e415/1-sheet.link.txt'), 'sheet', titled(/a kiosk/)],
   ['?talk=class-45', 'talk', titled(/Swarm in 45/)],
   ['?scene=leader-dies', 'talk', titled(/The leader fails/)],
-  ['?compare=managers', 'free', ({ page }) => expect(page.getByRole('dialog')).toContainText('number of managers')],
+  [
+    '?compare=managers',
+    'free',
+    ({ page }) => expect(page.getByRole('dialog')).toContainText('number of managers'),
+    'free play',
+  ],
 ];
 
 const FILES = {
