@@ -6,7 +6,7 @@ import { BUTTON_HEIGHT, fitRing } from './ring-layout.ts';
 /** In a narrower view, such as beside a lesson on a projector, the details are narrow or stand below the ring. */
 const TWO_COLUMNS_WIDTH = 820;
 const NARROW = { view: 720, details: 320 };
-/** The chart of seven managers needs this width. */
+/** The chart of seven managers needs this width, and so do three entries of the log on a projector. */
 const MIN_DETAILS_WIDTH = 380;
 /** The heights of the flattest rings of three and of seven managers. */
 const FLAT_RING = { lowest: 156, highest: 188 };
@@ -17,8 +17,8 @@ const fits = (count: number, width: number, height: number): boolean =>
 /** Returns the width of the details beside the ring, or null if they stand below it. `height` is the ring's. */
 export function detailsWidthBeside(count: number, width: number, height: number): number | null {
   if (width < TWO_COLUMNS_WIDTH) {
-    const hasRoom = count <= 5 && width >= NARROW.view && fits(count, width - NARROW.details, height);
-    return hasRoom ? NARROW.details : null;
+    if (count > 5 || width < NARROW.view) return null;
+    return [MIN_DETAILS_WIDTH, NARROW.details].find((details) => fits(count, width - details, height)) ?? null;
   }
   // The chart and the log read best from 500 px on.
   const best = Math.round(Math.max(0.48 * width, Math.min(500, 0.57 * width)));
