@@ -82,7 +82,8 @@ test('a note has a quiet label, and the keyboard opens and closes the list @long
   await expect(swarm.selected).toHaveText(/^node5/);
   await page.keyboard.press('Escape');
   await expect(listOf(swarm)).toBeHidden();
-  await expect(page.getByRole('main').getByRole('button', { name: 'Why?' })).toBeFocused();
+  // The count has gone with its list, so its neighbour has the focus.
+  await expect(page.getByRole('main').getByRole('button', { name: 'Faults' })).toBeFocused();
   await expect(entryOf(swarm.inspector, 'node5 is drained.')).toBeVisible();
 });
 

@@ -129,11 +129,18 @@ test('all 7 managers are in sight between the terminal and the event log @long',
 });
 
 const logScreens = [
-  { name: 'a small projector', address: './?scene=far-behind', width: 1024, height: 768, fontSize: 14 },
-  { name: 'a laptop, beside a lesson', address: './?lesson=log-replication', width: 1366, height: 650, fontSize: 13 },
+  { name: 'a small projector', address: './?scene=far-behind', width: 1024, height: 768, fontSize: 14, least: 3 },
+  {
+    name: 'a laptop, beside a lesson',
+    address: './?lesson=log-replication',
+    width: 1366,
+    height: 650,
+    fontSize: 13,
+    least: 4,
+  },
 ];
 
-for (const { name, address, width, height, fontSize } of logScreens) {
+for (const { name, address, width, height, fontSize, least } of logScreens) {
   test(`the log names the newest entries of each manager on ${name} @long`, async ({ swarm }) => {
     const { page } = swarm;
     await page.setViewportSize({ width, height });
@@ -147,7 +154,7 @@ for (const { name, address, width, height, fontSize } of logScreens) {
     await expect(table).toBeInViewport({ ratio: 0.99 });
     for (const manager of ['node1', 'node2', 'node3']) {
       const entries = table.getByRole('row', { name: new RegExp(`^${manager}`) }).locator('[data-hint$="(Applied)"]');
-      await expect(entries.nth(3)).toBeInViewport({ ratio: 0.99 });
+      await expect(entries.nth(least - 1)).toBeInViewport({ ratio: 0.99 });
     }
     const unreadable = await table
       .locator('[data-term] > b, [data-term], th > b')

@@ -200,7 +200,9 @@ test('work on an item survives a visit to another version of it @long', async ({
   await homework.open(LESSON);
   await expect(homework.dialog).toContainText('Points: 3 of 3');
   const { items } = JSON.parse((await homework.handIn()).text);
-  expect(Object.values(items)).toMatchObject([{ layout: 'challenge', recordings: { 0: {} } }]);
+  expect(Object.values(items)).toMatchObject([
+    { layout: expect.stringMatching(/^challenge\|/), recordings: { 0: {} } },
+  ]);
 });
 
 test('continuing brings back the files of that student alone @long', async ({ swarm }) => {

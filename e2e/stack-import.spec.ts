@@ -149,7 +149,9 @@ test('the private values of a folder leave the page only on request @long', asyn
 
   await page.getByRole('button', { name: 'Failure test' }).click();
   await page.getByRole('button', { name: 'Export', exact: true }).click();
-  expect(await download('JUnit XML', 'menuitem')).toContain('The variable API_KEY is &quot;***&quot;');
+  expect(await download('JUnit XML', 'menuitem')).toMatch(
+    /^(?!.*PRIVATE).*The variable API_KEY is &quot;\$\{API_KEY\}&quot;/s,
+  );
 });
 
 test('the Share dialog offers only the link that its checkbox describes @long', async ({ swarm, context }, info) => {

@@ -92,10 +92,14 @@ export function layoutProblems(region: Locator, rules: LayoutRules = {}): Promis
     const scrollers = items.map(({ element }) => scroller(element));
     const sticks = items.map(({ element }) => mayScroll && element.closest('.sticky') !== null);
 
+    // The tags on a round node's rim belong to its button, although they stand beside it in the DOM.
+    const owns = ({ isControl, element }: Item, other: Item): boolean =>
+      isControl && (element.closest('.node[data-round]') ?? element).contains(other.element);
+
     items.forEach((a, index) => {
       for (let other = index + 1; other < items.length; other++) {
         const b = items[other]!;
-        if ((a.isControl && a.element.contains(b.element)) || (b.isControl && b.element.contains(a.element))) continue;
+        if (owns(a, b) || owns(b, a)) continue;
         // Content passes under a sticky bar when it scrolls.
         if (sticks[index] !== sticks[other]) continue;
         // Content that is scrolled out of sight can only collide with its own neighbours.
