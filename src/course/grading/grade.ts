@@ -140,7 +140,11 @@ const isCourseLesson = (id: string): boolean => outline.some(({ lessons }) => le
 
 /** Returns true if the step's question precedes its explanation. A test asks only what has been taught. */
 const isPrediction = ({ id, pass }: Lesson, step: Step): boolean =>
-  pass === undefined && (isCourseLesson(id) || step.goals !== undefined || blocksOf(step).at(-1)?.kind !== 'question');
+  pass === undefined &&
+  (isCourseLesson(id) ||
+    step.goals !== undefined ||
+    step.predict?.experiment !== undefined ||
+    blocksOf(step).at(-1)?.kind !== 'question');
 
 function questionGrades({ lesson, predictions }: GradedItem, { work, guesses = [] }: ItemResult): QuestionGrade[] {
   if (isIncident(lesson)) {
