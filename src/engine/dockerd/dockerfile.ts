@@ -30,7 +30,7 @@ export interface Instruction {
   readonly health?: HealthCheck;
 }
 
-const NAMES = new Set(
+export const INSTRUCTION_NAMES: ReadonlySet<string> = new Set(
   'ADD ARG CMD COPY ENTRYPOINT ENV EXPOSE FROM HEALTHCHECK LABEL MAINTAINER ONBUILD RUN SHELL STOPSIGNAL USER VOLUME WORKDIR'.split(
     ' ',
   ),
@@ -55,7 +55,7 @@ export function parseDockerfile(text: string): ParseResult<Instruction[]> {
     }
     const [word = ''] = line.split(/\s/);
     const name = word.toUpperCase();
-    if (!NAMES.has(name))
+    if (!INSTRUCTION_NAMES.has(name))
       return unparsable(`dockerfile parse error on line ${first}: unknown instruction: ${word}${hint(name)}`);
     const rest = line.slice(word.length).trim();
     if (rest === '' && name !== 'CMD' && name !== 'ENTRYPOINT')
@@ -110,7 +110,7 @@ function argumentsWanted(name: string): string {
 
 /** Suggests an instruction whose name differs by one letter or one transposition. */
 function hint(name: string): string {
-  const near = [...NAMES].find((known) => isNear(known, name));
+  const near = [...INSTRUCTION_NAMES].find((known) => isNear(known, name));
   return near ? ` (did you mean ${near}?)` : '';
 }
 

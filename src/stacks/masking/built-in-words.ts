@@ -4,17 +4,17 @@
 export const BUILT_IN_PASSWORDS: readonly string[] = ["abc123","cedar19","example","maple77","mypass","root","secret","tulip42"];
 
 export const BUILT_IN_WORDS: string = `
-1.26-alpine 100M 100MB 100ms 10G 10ms 10s 12s 200ms 22-alpine 500G 512M 60s 62ms 64M ADDRESS ALL ALLOW_EMPTY_PASSWORD
-ALLOW_EMPTY_ROOT_PASSWORD ALTER API ARG AVAILABILITY Accept-Ranges Access ActiveConn Added AndOr AnsiCQuoted Any
-ApiError ApiVersion Architecture ArithmeticBinary ArithmeticCommand ArithmeticCommandExpansion ArithmeticExpansion
-ArithmeticFor ArithmeticGroup ArithmeticTernary ArithmeticUnary ArithmeticWord ArrayValue Authorization Availability
-BAD_ALIAS BAD_DIRECTIVE BAD_DQ_ESCAPE BAD_SCALAR_START BASH_COMMAND BASH_REMATCH BASH_SOURCE BASH_SUBSHELL
-BASH_VERSINFO BASH_VERSION BEGIN BLOCK_AS_IMPLICIT_KEY BindOptions Blank BlkioWeight Blog Bourne-Again BraceExpansion
-BraceGroup Browser BuildTime CAP_ CAP_CHOWN CAP_KILL CAP_NET_ADMIN CAP_NET_BIND_SERVICE CAP_NET_RAW CAP_SYS_ADMIN
-CAP_SYS_PTRACE CAP_SYS_TIME CAfile CAkey CERTIFICATE CMD CMD-SHELL COMMAND COMPOSE_ANSI COMPOSE_FILE
-COMPOSE_IGNORE_ORPHANS COMPOSE_PATH_SEPARATOR COMPOSE_PROFILES COMPOSE_PROGRESS COMPOSE_PROJECT_NAME CONSUL_DATA_DIR
-CONTAINER COPY COUNT CREATE CURRENT CUSTOMERS_API Cache-Control CapAdd CaseModification CgroupParent CgroupnsMode
-Client Clients Closed CommandExpansion CommandFailure CompoundList ConfigFrom Connection ContainerIDFile
+1.26-alpine 100M 100MB 100ms 10G 10ms 10s 12s 200ms 22-alpine 500G 512M 60s 62ms 64M ADD ADDRESS ALL
+ALLOW_EMPTY_PASSWORD ALLOW_EMPTY_ROOT_PASSWORD ALTER API ARG AVAILABILITY Accept-Ranges Access ActiveConn Added AndOr
+AnsiCQuoted Any ApiError ApiVersion Architecture ArithmeticBinary ArithmeticCommand ArithmeticCommandExpansion
+ArithmeticExpansion ArithmeticFor ArithmeticGroup ArithmeticTernary ArithmeticUnary ArithmeticWord ArrayValue
+Authorization Availability BAD_ALIAS BAD_DIRECTIVE BAD_DQ_ESCAPE BAD_SCALAR_START BASH_COMMAND BASH_REMATCH
+BASH_SOURCE BASH_SUBSHELL BASH_VERSINFO BASH_VERSION BEGIN BLOCK_AS_IMPLICIT_KEY BindOptions Blank BlkioWeight Blog
+Bourne-Again BraceExpansion BraceGroup Browser BuildTime CAP_ CAP_CHOWN CAP_KILL CAP_NET_ADMIN CAP_NET_BIND_SERVICE
+CAP_NET_RAW CAP_SYS_ADMIN CAP_SYS_PTRACE CAP_SYS_TIME CAfile CAkey CERTIFICATE CMD CMD-SHELL COMMAND COMPOSE_ANSI
+COMPOSE_FILE COMPOSE_IGNORE_ORPHANS COMPOSE_PATH_SEPARATOR COMPOSE_PROFILES COMPOSE_PROGRESS COMPOSE_PROJECT_NAME
+CONSUL_DATA_DIR CONTAINER COPY COUNT CREATE CURRENT CUSTOMERS_API Cache-Control CapAdd CaseModification CgroupParent
+CgroupnsMode Client Clients Closed CommandExpansion CommandFailure CompoundList ConfigFrom Connection ContainerIDFile
 Content-Length Content-Type CpuPeriod CpuQuota CpuRealtimePeriod CpuRealtimeRuntime CpuShares CpusetCpus CpusetMems
 CurrentState DB_HOST DB_NAME DB_PASSWORD DB_USER DESCRIPTION DESIRED DOCKER-BRIDGE DOCKER-CT DOCKER-FORWARD
 DOCKER-INGRESS DOCKER-ISOLATION-STAGE-1 DOCKER-ISOLATION-STAGE-2 DOCKER-USER DOCKER_CERT_PATH DOCKER_CONFIG
@@ -23,27 +23,28 @@ DiscreteResourceSpec DnsOptions DnsSearch Docker Docker-Distribution-Api-Version
 DriverName Drupal ECONNREFUSED EHOSTUNREACH ENTRYPOINT ENV EPOCHREALTIME EPOCHSECONDS ESTABLISHED ETCD_DATA_DIR EXISTS
 EXPOSE Each EndpointSpec Enter Error Every ExpansionError Experimental Expiry ExtendedGlob FLASK_APP FLASK_DEBUG
 FLASK_RUN_HOST FLASK_RUN_PORT FROM Failed FileDescriptor FileDescriptorVariable Five Follow For ForceUpdate GRANT
-GUNICORN_CMD_ARGS Garden GitCommit GoVersion GroupAdd HOST HealthCheck Hello HereDoc HereString Host Hostname
-IDENTIFIED INFLUXDB_DATA_DIR INFLUXD_ENGINE_PATH INPUT INSERT INTO IPRange IPV4 IPV6 Image Interrupted IpcMode
-JENKINS_HOME JavaScript KAFKA_CFG_LOG_DIRS KAFKA_LOG_DIRS KEY Keep-Alive LABEL LEVEL LIMIT LIVE LocaleString LogDriver
-MACHINE_DRIVER MANAGER MARIADB_DATA_DIR MD5 METH_GET MINIO_DATA_DIR MINIO_VOLUMES MISSING_CHAR
+GUNICORN_CMD_ARGS Garden GitCommit GoVersion GroupAdd HEALTHCHECK HOST HealthCheck Hello HereDoc HereString Host
+Hostname IDENTIFIED INFLUXDB_DATA_DIR INFLUXD_ENGINE_PATH INPUT INSERT INTO IPRange IPV4 IPV6 Image Interrupted
+IpcMode JENKINS_HOME JavaScript KAFKA_CFG_LOG_DIRS KAFKA_LOG_DIRS KEY Keep-Alive LABEL LEVEL LIMIT LIVE LocaleString
+LogDriver MACHINE_DRIVER MAINTAINER MANAGER MARIADB_DATA_DIR MD5 METH_GET MINIO_DATA_DIR MINIO_VOLUMES MISSING_CHAR
 MONGODB_REPLICA_SET_NAME MSSQL_DATA_DIR MULTILINE_IMPLICIT_KEY MULTIPLE_ANCHORS MULTIPLE_TAGS MYSQL_DATABASE
 MYSQL_DATA_DIR MYSQL_PASSWORD_FILE MYSQL_PWD MYSQL_ROOT_PASSWORD MYSQL_ROOT_PASSWORD_FILE MYSQL_TCP_PORT MYSQL_USER
 ManagerStatus.Addr Math.max MemoryReservation MemorySwap Microservices MinAPIVersion MySQL NAME NAME_UNKNOWN NETWORK
-NODE NOT NO_PROXY NaN Name Needs NetworkSettings.Networks.safe Node Node.Hostname Node.js OFFSET OPTION_A OPTION_B
-OSType Only OomKillDisable OomScoreAdj Open OpenSSH Options PATH PATRONI_POSTGRESQL_DATA_DIR PATRONI_SCOPE PHP_EOL
-PORT POST POSTGRESQL_DATA_DIR POSTGRES_DB POSTGRES_HOST_AUTH_METHOD POSTGRES_INITDB_WALDIR POSTGRES_PASSWORD
+NODE NOT NO_PROXY NaN Name Needs NetworkSettings.Networks.safe Node Node.Hostname Node.js OFFSET ONBUILD OPTION_A
+OPTION_B OSType Only OomKillDisable OomScoreAdj Open OpenSSH Options PATH PATRONI_POSTGRESQL_DATA_DIR PATRONI_SCOPE
+PHP_EOL PORT POST POSTGRESQL_DATA_DIR POSTGRES_DB POSTGRES_HOST_AUTH_METHOD POSTGRES_INITDB_WALDIR POSTGRES_PASSWORD
 POSTGRES_PASSWORD_FILE POSTGRES_USER POSTROUTING PRODUCTS_API PS3 PS4 PUBLISHED ParameterExpansion ParseFloat ParseInt
 ParseUint PathPrefix PidMode PidsLimit PostgreSQL Preferences ProcessSubstitution Processing Publish PublishMode
 PublishedPort RABBITMQ_MNESIA_BASE RABBITMQ_MNESIA_DIR RABBITMQ_NODENAME RABBITMQ_NODE_NAME RABBITMQ_USE_LONGNAME
 RANDOM_ROOT_PASSWORD README.md RECLAIMABLE REDIS_DATA_DIR REDIS_HOST REGISTRY_AUTH_HTPASSWD_REALM REGISTRY_HTTP_ADDR
 REPLICAS ROOT_PASSWORD RUN Recv-Q Reload RemoteAddr RootRotationInProgress Rotation Runs SECONDS SELECT SHA1 SHA2-256
-SHA2-512 SIGTERM SRun STATE STATUS SUDO_USER SWMKEY-1 SWMKEY-1-typo Scale SecurityOpt Send-Q Service.Name Set-Cookie
-ShmSize Shop SimpleExpansion SingleQuoted Some-State Spec Spec.EncryptionConfig.AutoLockManagers
-Spec.EndpointSpec.Mode Spec.EndpointSpec.Ports.PublishMode Spec.EndpointSpec.Ports.TargetPort Spec.Labels
-Spec.Mode.ReplicatedJob.MaxConcurrent Spec.Raft.SnapshotInterval Spec.TaskTemplate.ContainerSpec.Configs.ConfigName
-Spec.TaskTemplate.ContainerSpec.Configs.File.Name Spec.TaskTemplate.ContainerSpec.Env
-Spec.TaskTemplate.ContainerSpec.Healthcheck.Test Spec.TaskTemplate.ContainerSpec.Mounts.Source
+SHA2-512 SHELL SIGTERM SRun STATE STATUS STOPSIGNAL SUDO_USER SWMKEY-1 SWMKEY-1-typo Scale SecurityOpt Send-Q
+Service.Name Set-Cookie ShmSize Shop SimpleExpansion SingleQuoted Some-State Spec
+Spec.EncryptionConfig.AutoLockManagers Spec.EndpointSpec.Mode Spec.EndpointSpec.Ports.PublishMode
+Spec.EndpointSpec.Ports.TargetPort Spec.Labels Spec.Mode.ReplicatedJob.MaxConcurrent Spec.Raft.SnapshotInterval
+Spec.TaskTemplate.ContainerSpec.Configs.ConfigName Spec.TaskTemplate.ContainerSpec.Configs.File.Name
+Spec.TaskTemplate.ContainerSpec.Env Spec.TaskTemplate.ContainerSpec.Healthcheck.Test
+Spec.TaskTemplate.ContainerSpec.Mounts.Source
 Spec.TaskTemplate.ContainerSpec.Mounts.VolumeOptions.DriverConfig.Options.type
 Spec.TaskTemplate.ContainerSpec.Secrets.File.Name Spec.TaskTemplate.ContainerSpec.Secrets.SecretName
 Spec.TaskTemplate.Placement.Constraints Spec.TaskTemplate.Placement.MaxReplicas
@@ -52,39 +53,39 @@ Spec.TaskTemplate.Resources.Limits.MemoryBytes Spec.TaskTemplate.Resources.Reser
 Spec.UpdateConfig.Order Starting Successfully Swarm Swarmscope-Route TABLE TAB_AS_INDENT TAG TAG_RESOLVE_FAILED TARGET
 TEXT TITLE TLSInfo TLSStatus TargetPort Task.ID Task.Name Task.Slot Tasks TestBinary TestCommand TestGroup TestLogical
 TestNot TestUnary Text The Then Title TmpfsOptions Two UNAUTHORIZED USER USR1 USR2 UTSMode Unauthorized Updating
-Uptime Usage Use User-Agent UsernsMode VALKEY_DATA_DIR VALUES VERSION Variable_name Version VolumeDriver VolumeOptions
-VolumesFrom Voting WHOAMI_NAME WHOAMI_PORT_NUMBER WORDPRESS_DB_HOST WORDPRESS_DB_PASSWORD WORDPRESS_DB_PASSWORD_FILE
-WORDPRESS_DB_USER WORKDIR WWW-Authenticate Welcome WorkingDir Www-Authenticate X-Content-Type-Options X-Forwarded-For
-X-Forwarded-Host X-Forwarded-Port X-Forwarded-Prefix X-Forwarded-Proto X-Forwarded-Server X-Real-Ip X-Registry-Auth
-ZOOKEEPER_DATA_DIR ZOOKEEPER_DATA_LOG_DIR ZOO_DATA_DIR ZOO_DATA_LOG_DIR a-z a-z0-9 aAfFgiIlnprtux aEo abc123
-abort-on-container-exit abort-on-container-failure access_log access_mode accessibility_requirements acknowledged acme
-action activating active add add-apt-repository add-header add-host add-shell add_header additional_contexts addr
-address-add address-radix address-remove adds advertise-addr affinity afptP after after-response alive all
-all-commands all-ip-addresses all-resources all-tags all_squash allkeys-lfu allkeys-lru allocated almost-all alpine
-alpine-release already already-voted alt-b alt-backspace alt-d alt-f alt-p alternative although always
-always-recreate-deps amd64 and anna annotation answerers answers any aof_enabled api api-gateway api_key app app.get
-app.listen app.post app.yml app_db app_protocol app_web appendonly application apr_pollset_poll apr_sockaddr_info_get
-apr_socket_connect apr_socket_recv apt-add-repository apt-cache apt-get apt-key apt-mark apt-transport-https aqf
-architecture arg-file args aria-pressed arithmetic arm64 arrow ask asked asks aspen58 assoc_expand_once async atLeast
-atan2 attach-dependencies attachable auth-pass auth_basic auth_basic_user_file auth_nlm auth_request_set authorization
-auto_increment autolock aux-address aux_addresses availability available avg_ttl await await_startup azure-sql-edge
-back backend backends background bank_token base64 before behind belongs ben bhkptBHP big billing bin
-binary_remote_addr bind bind-create-src bind-nonrecursive bind-propagation bind-recursive bind-tools bind-utils
-bind9-dnsutils bind9-host birch31 blank blkio-weight blkio-weight-device blkio_config blkio_stats block_volume blog
-blog-app blog.test blogstack blogstack_app blogstack_db blogstack_db-data blue body body_bytes_sent books
-bootstrap-server border-box both box braceexpand break bretfisher bridge bridge-utils briefConnections broken browser
-build build-arg build-dep build_hash build_snapshot build_timestamp built-in busybox-httpd button bytes ca-cert
-ca-certificate ca-certificates ca-key ca.rotation.completed ca.rotation.started cable cable-cut cable-mend cache
-cache.1 cache_from cache_to call_every called calls can candidate cannot cap-add cap-drop cap_add cap_drop
-capacity_range caption cards cat cbtqswTz cdable_vars cedar19 cert-expiry certificate cgi-bin cgroup-parent
-cgroup_parent cgroupns_mode challenge change chat check check-update checkpoint checks chmod chooses clear-screen
-clear_console clickhouse clickhouse-server client client-fin client_body client_loop clients clock-jump close
-closed.html cloud-init cluster cluster-enabled cluster-id cluster_address cluster_enabled cluster_formation
-cluster_name cluster_uuid cockroach-data cockroachdb colour command command_not_found_handle committed commonName
-complete complete-services completed compose compose-file compose.yaml condition conditional config config-add
-config-from config-hash config-manager config-only config-rm config.delivered config.removed config_file config_files
-configs conflicting connect connect-timeout connected_slaves connection connects consistency console.log const
-constraint constraint-add constraint-rm constraints consul container container-crash container-label
+Uptime Usage Use User-Agent UsernsMode VALKEY_DATA_DIR VALUES VERSION VOLUME Variable_name Version VolumeDriver
+VolumeOptions VolumesFrom Voting WHOAMI_NAME WHOAMI_PORT_NUMBER WORDPRESS_DB_HOST WORDPRESS_DB_PASSWORD
+WORDPRESS_DB_PASSWORD_FILE WORDPRESS_DB_USER WORKDIR WWW-Authenticate Welcome WorkingDir Www-Authenticate
+X-Content-Type-Options X-Forwarded-For X-Forwarded-Host X-Forwarded-Port X-Forwarded-Prefix X-Forwarded-Proto
+X-Forwarded-Server X-Real-Ip X-Registry-Auth ZOOKEEPER_DATA_DIR ZOOKEEPER_DATA_LOG_DIR ZOO_DATA_DIR ZOO_DATA_LOG_DIR
+a-z a-z0-9 aAfFgiIlnprtux aEo abc123 abort-on-container-exit abort-on-container-failure access_log access_mode
+accessibility_requirements acknowledged acme action activating active add add-apt-repository add-header add-host
+add-shell add_header additional_contexts addr address-add address-radix address-remove adds advertise-addr affinity
+afptP after after-response alive all all-commands all-ip-addresses all-resources all-tags all_squash allkeys-lfu
+allkeys-lru allocated almost-all alpine alpine-release already already-voted alt-b alt-backspace alt-d alt-f alt-p
+alternative although always always-recreate-deps amd64 and anna annotation answerers answers any aof_enabled api
+api-gateway api_key app app.get app.listen app.post app.yml app_db app_protocol app_web appendonly application
+apr_pollset_poll apr_sockaddr_info_get apr_socket_connect apr_socket_recv apt-add-repository apt-cache apt-get apt-key
+apt-mark apt-transport-https aqf architecture arg-file args aria-pressed arithmetic arm64 arrow ask asked asks aspen58
+assoc_expand_once async atLeast atan2 attach-dependencies attachable auth-pass auth_basic auth_basic_user_file
+auth_nlm auth_request_set authorization auto_increment autolock aux-address aux_addresses availability available
+avg_ttl await await_startup azure-sql-edge back backend backends background bank_token base64 before behind belongs
+ben bhkptBHP big billing bin binary_remote_addr bind bind-create-src bind-nonrecursive bind-propagation bind-recursive
+bind-tools bind-utils bind9-dnsutils bind9-host birch31 blank blkio-weight blkio-weight-device blkio_config
+blkio_stats block_volume blog blog-app blog.test blogstack blogstack_app blogstack_db blogstack_db-data blue body
+body_bytes_sent books bootstrap-server border-box both box braceexpand break bretfisher bridge bridge-utils
+briefConnections broken browser build build-arg build-dep build_hash build_snapshot build_timestamp built-in
+busybox-httpd button bytes ca-cert ca-certificate ca-certificates ca-key ca.rotation.completed ca.rotation.started
+cable cable-cut cable-mend cache cache.1 cache_from cache_to call_every called calls can candidate cannot cap-add
+cap-drop cap_add cap_drop capacity_range caption cards cat cbtqswTz cdable_vars cedar19 cert-expiry certificate
+cgi-bin cgroup-parent cgroup_parent cgroupns_mode challenge change chat check check-update checkpoint checks chmod
+chooses clear-screen clear_console clickhouse clickhouse-server client client-fin client_body client_loop clients
+clock-jump close closed.html cloud-init cluster cluster-enabled cluster-id cluster_address cluster_enabled
+cluster_formation cluster_name cluster_uuid cockroach-data cockroachdb colour command command_not_found_handle
+committed commonName complete complete-services completed compose compose-file compose.yaml condition conditional
+config config-add config-from config-hash config-manager config-only config-rm config.delivered config.removed
+config_file config_files configs conflicting connect connect-timeout connected_slaves connection connects consistency
+console.log const constraint constraint-add constraint-rm constraints consul container container-crash container-label
 container-label-add container-label-rm container-number container.exited container.health container.started
 container_id container_name containers contains content-length content-type content_type continue controllers cookie
 cookie-jar copies copy_extensions core cores count countryName counts cp-server cp-zookeeper cpu cpu-period cpu-quota
@@ -176,40 +177,40 @@ nocasematch node node-addr node-exporter node-generic-resources node-heartbeat n
 node.labels.cards node.labels.disk node.labels.gpu node.labels.proxy node.labels.rack node.labels.region
 node.labels.storage node.labels.votes node.platform.os node.role node1 node2 node3 node4 node5 node6 node7 node8
 node_exporter node_id nodes noeviction non-directory non-empty non-existent non-option non-quoted-field non-terminated
-non-user-defined non-variable non-zero non_idempotent none nosuchtag not not-running notes notes-web notes.yml
-notes_db notes_inner notes_web nothing npm nslookup null num_connects num_redirects num_retries number-nonblank
-number_of_nodes numeric-suffixes nvirtual_size octet-stream odd-mapping odd-numbers off old old-web omit on-failure
-on-node-failure once one oneOf online_cpus only oom-kill-disable oom-score-adj oom_kill_disable oom_score_adj open
-open.html opensearch openssl operating-system opt option-name order orders organizationName organizationalUnitName
-os-release other out outer output-delimiter output-document output-duplicates overlay overview own-page package.json
-packet packet.answered packet.failed page page2 pager-end panels paper parallelism parent_id parse-resolv-conf
-parseInt partition pass pass_v1 pass_v2 pass_v3 password password-stdin path pathprefix pathregexp patsub_replacement
-pause paused pay pay_key pcedar19 pcre2_compile peer pem-file pending perSecond percona-server-mongodb
-percona-xtradb-cluster performance_schema perl_set pets pexample pg_ pg_basebackup pg_ctl pg_ctlcluster pg_database
-pg_dump pg_dumpall pg_hba pg_isready pg_restore pgsql pgvecto-rs php-fpm php_uname phpmyadmin pids-limit pids_limit
-pids_stats ping pipe_progress pivot_root placement placement-pref placement-pref-add placement-pref-rm plain platform
-pm2-runtime pmaple77 poll pool pool.query port port-close port-open portainer-ce portainer-ee portal ports post
-post-data post_action post_start postgres postgresql postgresql-client postgresql-repmgr posts posts.map power
-power-off power-on pre-create preVote pre_stop precpu_stats predict preferences preferred_lft preserve-env
-preserve-status pretty primary_conninfo printed printf private private-app privileged probe problems process.env
-process.exit process.on procps-ng product production products products_db profile progcomp_alias progress-bar
-project-directory project-name prom prometheus promise promote providers.swarm providers.swarm.exposedByDefault proxy
-proxy.conf proxy_add_x_forwarded_for proxy_connect_timeout proxy_hide_header proxy_host proxy_next_upstream proxy_pass
-proxy_protocol proxy_read_timeout proxy_set_header prune ps_args psql ptulip42 public publish publish-add publish-all
-publish-rm publish_address published published-port pull pull_policy pull_refresh_after pulls push puts puzzle
-pwhistory_helper python-dotenv quantity query query_string queue queue.1 queued quiet-pull quorum quorum-lost
-quorum-table quote-name quoted-field rRfvd rabbitmq-diagnostics rabbitmq-plugins rabbitmq-server rack raft
-raft-batching raft-commit-rule raft-deliver raft-deliver-all raft-drop raft-drop-all raft-hold raft-release raft-roles
-raft-tick raft-timeout raft-write raft.election.started raft.experiment.committed raft.experiment.lost raft.leader
-raft.member.remove raft.snapshot.restored raft.stepped-down raft.vote rand ranking rate-limit rdp-cookie re-create
-re-run reachability reachable reaches read-bytes read-only read_only readme.html reads ready real-time reboot recap
-redirectregex redis redis-benchmark redis-cli redis-sentinel redis-server redis-tools redis_version redispatch region
-registry registry-1 reject-with rejected relations remote-name remote_addr remote_ip remote_port remote_user
-remove-orphans remove-shell render render_template renew-anon-volumes repairs replace-path replaced replacepathregex
-replicas replicas-max-per-node replicated replicated-job replsetname report-identical-files repository request
-request_filename request_method request_uri requests require required_bytes requirepass reschedule reservations
-reserve-cpu reserve-memory reset-failed resize resolve resolve-image resolve-prefer resources response response.json
-response.redirect response.send response.status response_code restart restart-condition restart-delay
+non-user-defined non-variable non-zero non_idempotent none noninteractive nosuchtag not not-running notes notes-web
+notes.yml notes_db notes_inner notes_web nothing npm nslookup null num_connects num_redirects num_retries
+number-nonblank number_of_nodes numeric-suffixes nvirtual_size octet-stream odd-mapping odd-numbers off old old-web
+omit on-failure on-node-failure once one oneOf online_cpus only oom-kill-disable oom-score-adj oom_kill_disable
+oom_score_adj open open.html opensearch openssl operating-system opt option-name order orders organizationName
+organizationalUnitName os-release other out outer output-delimiter output-document output-duplicates overlay overview
+own-page package.json packet packet.answered packet.failed page page2 pager-end panels paper parallelism parent_id
+parse-resolv-conf parseInt partition pass pass_v1 pass_v2 pass_v3 password password-stdin path pathprefix pathregexp
+patsub_replacement pause paused pay pay_key pcedar19 pcre2_compile peer pem-file pending perSecond
+percona-server-mongodb percona-xtradb-cluster performance_schema perl_set pets pexample pg_ pg_basebackup pg_ctl
+pg_ctlcluster pg_database pg_dump pg_dumpall pg_hba pg_isready pg_restore pgsql pgvecto-rs php-fpm php_uname
+phpmyadmin pids-limit pids_limit pids_stats ping pipe_progress pivot_root placement placement-pref placement-pref-add
+placement-pref-rm plain platform pm2-runtime pmaple77 poll pool pool.query port port-close port-open portainer-ce
+portainer-ee portal ports post post-data post_action post_start postgres postgresql postgresql-client
+postgresql-repmgr posts posts.map power power-off power-on pre-create preVote pre_stop precpu_stats predict
+preferences preferred_lft preserve-env preserve-status pretty primary_conninfo printed printf private private-app
+privileged probe problems process.env process.exit process.on procps-ng product production products products_db
+profile progcomp_alias progress-bar project-directory project-name prom prometheus promise promote providers.swarm
+providers.swarm.exposedByDefault proxy proxy.conf proxy_add_x_forwarded_for proxy_connect_timeout proxy_hide_header
+proxy_host proxy_next_upstream proxy_pass proxy_protocol proxy_read_timeout proxy_set_header prune ps_args psql
+ptulip42 public publish publish-add publish-all publish-rm publish_address published published-port pull pull_policy
+pull_refresh_after pulls push puts puzzle pwhistory_helper python-dotenv quantity query query_string queue queue.1
+queued quiet-pull quorum quorum-lost quorum-table quote-name quoted-field rRfvd rabbitmq-diagnostics rabbitmq-plugins
+rabbitmq-server rack raft raft-batching raft-commit-rule raft-deliver raft-deliver-all raft-drop raft-drop-all
+raft-hold raft-release raft-roles raft-tick raft-timeout raft-write raft.election.started raft.experiment.committed
+raft.experiment.lost raft.leader raft.member.remove raft.snapshot.restored raft.stepped-down raft.vote rand ranking
+rate-limit rdp-cookie re-create re-run reachability reachable reaches read-bytes read-only read_only readme.html reads
+ready real-time reboot recap redirectregex redis redis-benchmark redis-cli redis-sentinel redis-server redis-tools
+redis_version redispatch region registry registry-1 reject-with rejected relations remote-name remote_addr remote_ip
+remote_port remote_user remove-orphans remove-shell render render_template renew-anon-volumes repairs replace-path
+replaced replacepathregex replicas replicas-max-per-node replicated replicated-job replsetname report-identical-files
+repository request request_filename request_method request_uri requests require required_bytes requirepass reschedule
+reservations reserve-cpu reserve-memory reset-failed resize resolve resolve-image resolve-prefer resources response
+response.json response.redirect response.send response.status response_code restart restart-condition restart-delay
 restart-max-attempts restart_policy restarting result retries retry-all retry-all-errors retry-connrefused retry-delay
 retry-on retry-refused return reverse reverse-i-search rfc-email right rmt-tar role rollback rollback-order
 rollback_completed rollback_config rollback_paused rollback_started rolling rolling-update room root root_pass

@@ -92,6 +92,11 @@ test.each([
     'Dockerfile',
     'FROM node:22-alpine\nRUN apt-get install build-essential\nENV A=«correct-horse»\nENV DB_PASSWORD «abc»',
   ],
+  [
+    'Dockerfile',
+    'FROM debian\nMAINTAINER me\nHEALTHCHECK --start-period=5s CMD true\nSTOPSIGNAL SIGQUIT\nONBUILD RUN true',
+  ],
+  ['Dockerfile', 'FROM debian\nARG DEBIAN_FRONTEND=noninteractive\nRUN apt-get install --no-install-recommends curl'],
   ['notes.txt', 'The database takes «Zq64abc1» since 2025-07-01T12:00:00Z.'],
   ['note', '«correct-horse»\n'],
   ['pw.txt', '«abc»\n'],

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { exampleFiles } from '../../content/examples/example-files.ts';
 import { scenarios } from '../../content/scenarios/scenarios.ts';
+import { INSTRUCTION_NAMES } from '../../engine/dockerd/dockerfile.ts';
 import { credentialsIn } from '../../stacks/masking/credentials.ts';
 import { isIdentifier, isPlainWord, wordsOf } from '../../stacks/masking/harmless-words.ts';
 import { mapPlaces } from '../../stacks/masking/json-places.ts';
@@ -31,7 +32,7 @@ const syntaxIn = (source: string): string[] =>
     ?.filter((word) => isIdentifier(word) && !isPlainWord(word)) ?? [];
 
 /** Settings that the simulated servers accept without reading them, and the common keywords of a page's style. */
-const ACCEPTED = `CMD-SHELL development allkeys-lru allkeys-lfu volatile-lru volatile-ttl utf8mb4 scram-sha-256
+const ACCEPTED = `CMD-SHELL development noninteractive allkeys-lru allkeys-lfu volatile-lru volatile-ttl utf8mb4 scram-sha-256
   auth-pass sans-serif system-ui device-width space-between space-around inline-block flex-start flex-end border-box no-repeat`;
 
 export function generate(): GeneratedFile[] {
@@ -46,9 +47,12 @@ export function generate(): GeneratedFile[] {
   const syntax = ['src/images', 'src/lib/clients', 'src/cli', 'src/shell']
     .flatMap((folder) => sourcesIn(folder, /(?<!\.test)\.ts$/))
     .flatMap(syntaxIn);
-  const words = [...printed.flatMap(([text]) => wordsOf(text)), ...syntax, ...wordsOf(ACCEPTED)].filter(
-    (word) => /^[\w.+*!%-]{3,}$/.test(word) && /[a-z]/i.test(word),
-  );
+  const words = [
+    ...printed.flatMap(([text]) => wordsOf(text)),
+    ...syntax,
+    ...INSTRUCTION_NAMES,
+    ...wordsOf(ACCEPTED),
+  ].filter((word) => /^[\w.+*!%-]{3,}$/.test(word) && /[a-z]/i.test(word));
   const passwords = printed.flatMap(([text, place]) =>
     credentialsIn(text, place).map(({ from, to, value }) => value ?? text.slice(from, to)),
   );
