@@ -78,6 +78,8 @@ const LONG_FORMS: Readonly<Record<string, readonly string[]>> = {
 /** Docker sets these labels itself. */
 const DOCKERS_OWN = 'com.docker.';
 
+const SHELL = /^(?:\/bin\/)?((?:ba)?sh)$/;
+
 const nameOf = (flag: string): string => flag.split(' ', 1)[0]!;
 
 type Has = (path: string, is?: string | number | boolean) => Check;
@@ -93,9 +95,9 @@ export function optionsOf(spec: api.ServiceSpec, view: ServiceView, networks: re
   const noHealthCheck = has(`${CONTAINER}.Healthcheck.Test`, 'NONE');
   const single = serviceFlags(spec, networks).flatMap((text): Option | [] => {
     const key = nameOf(text);
-    // Many commands are a right health check.
+    // Many commands are a right health check, so the teacher's is only an example.
     if (key === '--health-cmd')
-      return option(key, { all: [has(`${CONTAINER}.Healthcheck.Test`), { not: noHealthCheck }] });
+      return option(text, { all: [has(`${CONTAINER}.Healthcheck.Test`), { not: noHealthCheck }] }, key);
     if (key === '--no-healthcheck') return option(key, noHealthCheck);
     if (key === '--entrypoint') return command(key, text, 'Command', container.Command);
     const path = SINGLE_VALUES[key] ?? FIELDS.find(({ flag, kind }) => flag === key && kind !== 'list')?.path;
@@ -103,7 +105,13 @@ export function optionsOf(spec: api.ServiceSpec, view: ServiceView, networks: re
   });
   function command(key: string, text: string, field: string, words: readonly string[] = []): Option {
     const path = `${CONTAINER}.${field}`;
-    return { text, key, check: has(path), details: [...new Set(words)].map((word) => has(path, word)) };
+    const details = [...new Set(words)].flatMap((word, index): Check | [] => {
+      // An image's entrypoint adds its server before a long option, as in `redis --requirepass`.
+      if (index === 0 && key === COMMAND && words[1]?.startsWith('--')) return [];
+      const shell = SHELL.exec(word)?.[1];
+      return shell ? { any: [has(path, shell), has(path, `/bin/${shell}`)] } : has(path, word);
+    });
+    return { text, key, check: has(path), details };
   }
   return [
     ...(mode === 'replicated' ? [] : [option(`--mode ${mode}`, { service, mode })]),

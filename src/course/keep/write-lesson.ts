@@ -34,6 +34,7 @@ export interface KeptLesson {
 }
 
 const MAX_NAME = 200;
+const MAX_PARAGRAPHS = 30;
 const MAX_OUTPUT_LINES = 12;
 const MAX_OUTPUT_WIDTH = 200;
 
@@ -97,7 +98,7 @@ export function layersOf(shown: ShownNote | null): RequestedLayers {
 
 function bodyOf(chapter: KeptChapter, { recap, commands, tried }: ChapterResult): string[] {
   const { form, moves, prediction, asked } = chapter;
-  const words = chapter.words.split(/\n\s*\n/).flatMap((text) => (text.trim() ? prose(text) : []));
+  const words = paragraphsOf(chapter.words).map(prose);
   const goals = tried && tried.fault === null ? [fenced('goals', yaml(tried.goals))] : [];
   if (asked)
     return [
@@ -135,6 +136,14 @@ export function answerOf({ recap, commands }: ChapterResult): ChapterResult['rec
     .replaceAll('`', "'")
     .slice(0, MAX_NAME / 2);
   return [printed ? t`It prints \`${printed}\`.` : t`It succeeds without any output.`, ''];
+}
+
+/** A line is a paragraph, as far as a step has room for them. */
+function paragraphsOf(words: string): string[] {
+  const lines = words.split('\n').filter((line) => line.trim() !== '');
+  return lines.length > MAX_PARAGRAPHS
+    ? [...lines.slice(0, MAX_PARAGRAPHS), lines.slice(MAX_PARAGRAPHS).join(' ')]
+    : lines;
 }
 
 /** The text is literal, except for code in backquotes. */

@@ -69,6 +69,7 @@ test('each setting has a goal, or is listed as unchecked', () => {
 
 test.each<[string, number, string, boolean]>([
   ['with the command', 0, `${CACHE} placeholder1`, true],
+  ['without the program that the image adds', 0, `${CACHE.replace(' redis-server', '')} placeholder1`, true],
   ['without the command', 0, 'docker service create -d --name cache redis:7', false],
   ['with another password', 0, `${CACHE} placeholder12`, false],
   ['as in class', 3, WEB, true],
@@ -78,6 +79,24 @@ test.each<[string, number, string, boolean]>([
   const student = await new Student(challengeOf(kept.lesson, step)).begin(7);
   await (await student.play([parseMove(`node1: ${command}`)])).wait(20);
   expect(await student.replay(await student.record())).toMatchObject({ isSolved });
+});
+
+test('a health check is asked for with a command that can be copied, and a shell has two names', async () => {
+  const teacher = await Teacher.at('1+1');
+  await teacher.type(
+    "docker service create -d --name a --health-cmd 'test -d /' --health-interval 1s alpine sh -c 'sleep 999'",
+    20,
+  );
+  const { lesson, source } = await teacher.keep((draft) => ({
+    ...draft,
+    chapters: [{ ...draft.chapters[0], form: 'exercise', words: 'Do this:\n- one\n- two' }],
+  }));
+  expect.soft(source).toContain("--health-cmd 'test -d /'");
+  expect.soft(source).toContain('Do this:\n\n\\- one\n\n\\- two');
+  const student = await new Student(challengeOf(lesson, 0)).begin(7);
+  const own = 'docker service create -d --name a --health-cmd true --health-interval 1s alpine /bin/sh -c "sleep 999"';
+  await (await student.play([parseMove(`node1: ${own}`)])).wait(20);
+  expect(await student.replay(await student.record())).toMatchObject({ isSolved: true });
 });
 
 test('hints name the commands and then their flags, but no values', () => {
