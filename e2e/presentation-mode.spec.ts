@@ -172,6 +172,17 @@ test('a wide table is shortened until it is clicked, a remote daemon is named, a
   await expect(swarm.stage.getByText(/^(· )?new$/)).toHaveCount(2);
 });
 
+test('a click below the prompt focuses the terminal @long', async ({ swarm, page }) => {
+  await swarm.open();
+  await swarm.blur();
+  await page.keyboard.press('Alt+v');
+  await expect(page.getByRole('button', { name: 'Exit presentation mode' })).toBeVisible();
+  await swarm.terminal('node1').expectText('docker@node1');
+  const terminal = page.locator('#terminal');
+  await terminal.click({ position: { x: 600, y: (await terminal.boundingBox()).height - 5 } });
+  await expect(terminal.locator('textarea')).toBeFocused({ timeout: 5000 });
+});
+
 test('Alt+V works from the terminal, and a dialog is as large as the rest @long', async ({ swarm, page }) => {
   await swarm.open();
   await swarm.terminal('node1').enter('pwd');

@@ -36,11 +36,15 @@ export default function TerminalBody({ host }: { host: string }) {
     const resizeObserver = new ResizeObserver(() => void shown.then((view) => isCurrent && view.fit()));
     if (parent.current) resizeObserver.observe(parent.current);
     const onFocus = () => void shown.then((view) => takeFocusRequest(host) && view.focus());
-    document.addEventListener('swarmscope:focus-terminal', onFocus);
+    const listening = new AbortController();
+    const { signal } = listening;
+    document.addEventListener('swarmscope:focus-terminal', onFocus, { signal });
+    // Not every browser sends xterm a mouse event for a tap, and on a projector it is only as high as its lines.
+    parent.current?.addEventListener('click', () => void shown.then((view) => view.focus()), { signal });
     return () => {
       isCurrent = false;
       resizeObserver.disconnect();
-      document.removeEventListener('swarmscope:focus-terminal', onFocus);
+      listening.abort();
     };
   }, [host, sessionNumber]);
 

@@ -69,8 +69,6 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   terminal.onResize(({ cols, rows }) => resizeTerminal(host, cols, rows));
   linkNames(terminal, host, watchHover(terminal, element));
   const stops = [...startMarking(terminal, host)];
-  // xterm takes the focus on a mouse event, which not every browser sends for a tap.
-  element.addEventListener('click', () => terminal.focus());
   acceptDroppedFiles(element, host);
   const rows = isProjected ? null : reportOutputRows(terminal, host);
   const sizing = (isProjected ? fitProjector : fitTables)(terminal, element, host);
