@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
 import { useHomework } from '../../player/homework/homework-store.ts';
+import { originName } from '../../player/homework/homework-texts.ts';
 import { showHomework } from '../../player/homework/open-assignment.ts';
 import { homeworkOfLesson } from '../../player/homework/practice.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
@@ -13,7 +14,7 @@ export function LinkedLessonNote(): JSX.Element | null {
   const isOver = useLesson((state) => state.stepIndex === state.lesson?.steps.length);
   const homework = useHomework((state) => homeworkOfLesson(id, state.homework));
   if (!homework || !(isFirst || isOver)) return null;
-  const origin = homework.origin ?? '';
+  const origin = originName(homework.origin ?? '');
   return (
     <div className="mb-1.5 flex-none space-y-1 px-4 text-small text-t2 wrap-anywhere phone:px-3.5">
       {isFirst && <p>{t`This lesson comes from ${origin}. Swarmscope has not checked it.`}</p>}

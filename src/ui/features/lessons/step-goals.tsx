@@ -30,6 +30,9 @@ function hidesGoals(state: LessonState): boolean {
   return visitOf(state).isDone || !hasMadeMistake;
 }
 
+/** With more, an open goal can be scrolled out of a low window, so they are counted. */
+const GOALS_IN_SIGHT = 4;
+
 type GoalLook = { Icon: typeof Circle; color: string; status: string };
 
 function lookOf(isFailed: boolean, isMet: boolean, isPending: boolean): GoalLook {
@@ -46,10 +49,16 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
   const isDone = useLesson((state) => visitOf(state).isDone);
   const { failedRequests, seen = [], checking = [] } = watched;
   const title = useId();
+  const metCount = goals.filter(({ check }, index) => isDone || (watched.goals[index] && !isInvariant(check))).length;
   return (
     <>
       <div className="-mr-1 flex min-h-6 items-center phone:hidden">
-        <p id={title} className="flex-1 text-small font-semibold text-t3">{t`Goals`}</p>
+        <p className="flex-1 text-small font-semibold text-t3">
+          <span id={title}>{t`Goals`}</span>
+          {goals.length > GOALS_IN_SIGHT && !areGoalsHidden && (
+            <span className="ml-2 tabular-nums">{`${metCount}/${goals.length}`}</span>
+          )}
+        </p>
         <GoalControls />
       </div>
       <ul aria-labelledby={title} className="space-y-1 text-prominent">

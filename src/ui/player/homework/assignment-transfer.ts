@@ -47,7 +47,7 @@ export async function readLinkedAssignment(
 /** `packed` is empty for the lesson of a saved web page. Throws a message for the user. */
 export function unpackLinkedLesson(packed: string): { assignment: Assignment; origin: string } {
   const saved = packed === '' ? lessonOfSavedPage() : null;
-  const origin = saved === null ? t`a shared link` : t`a saved web page`;
+  const origin = saved === null ? 'lesson-link' : 'saved-page';
   return { assignment: parseAssignment(saved ?? unpackLesson(packed)), origin };
 }
 

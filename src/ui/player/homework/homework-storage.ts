@@ -14,7 +14,7 @@ import { readSetting, writeSetting } from '../../state/settings.ts';
 
 export interface ReceivedAssignment {
   assignment: Assignment;
-  /** The host that served it, `link`, or the name of its file. Null for the teacher's own. */
+  /** The host that served it, its file's name, or one of `link`, `lesson-link` and `saved-page`. Null for the teacher's own. */
   origin: string | null;
 }
 
