@@ -12,6 +12,7 @@ test.each([
   'saved-f9d5e415/2-undo-autosave.json',
   'saved-c6beac1b/2-rush-hour.json',
   'saved-565d00de/2-typed-lecture.json',
+  'saved-2.0.0/2-typed-lines.json',
 ])('%s opens at the state that was saved', async (name) => {
   const sample = savedSamples.find(({ fixture }) => fixture === name);
   expect(await openSample(sample)).toEqual(expectedFacts(sample));

@@ -1,7 +1,7 @@
 /**
  * Samples of saved work, each with the facts that a user saw when it was saved. They must open in every release. The
  * numbered ones were saved in the page: `saved-v1` by commit 3d917559, `saved-v2` by 81a9ddcf, and the others by the
- * commit in their folder's name.
+ * commit or release in their folder's name.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';
@@ -18,6 +18,7 @@ const FOLDERS = [
   'saved-f9d5e415',
   'saved-c6beac1b',
   'saved-565d00de',
+  'saved-2.0.0',
 ];
 
 /** The state of the cluster as a user sees it. */
