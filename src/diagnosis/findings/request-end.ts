@@ -3,7 +3,7 @@
 import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { RequestEnd } from '../../protocol/finding.ts';
-import type { EndpointView, FailedRequest } from '../../protocol/network-view.ts';
+import type { FailedRequest } from '../../protocol/network-view.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';
 import { withoutIds } from '../../protocol/task-slot.ts';
 import { isNamed } from '../assessment/requests.ts';
@@ -76,9 +76,13 @@ function closedPort({ target: { port, protocol }, drop, at }: FailedRequest, sit
     return situation.runningCount(owner) > 0
       ? betweenAttempts(owner, at, situation)
       : { is: 'no-task', service: owner.name };
-  const holds = ({ ports }: EndpointView): boolean =>
-    ports.some(({ published, mode }) => published === port && mode === 'host');
-  const holders = network?.endpoints.filter(holds) ?? [];
+  // A crash loop opens and closes a host-mode port, and the explanation must not come and go with it.
+  const isHostPort = ({ published, mode }: { published: number; mode: string }): boolean =>
+    published === port && mode === 'host';
+  const isLooping = (service: ServiceView): boolean =>
+    situation.failuresOf(service).some(({ isRepeating }) => isRepeating);
+  if (services.some((service) => service.ports.some(isHostPort) && isLooping(service))) return null;
+  const holders = network?.endpoints.filter(({ ports }) => ports.some(isHostPort)) ?? [];
   if (holders.some(({ machine }) => machine === drop.machine)) return null;
   // The user may have dialled a service's target port in place of its published one.
   const inner = mesh.find(({ target }) => target === port);

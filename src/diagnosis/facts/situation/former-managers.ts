@@ -30,5 +30,5 @@ export function withoutFormerManagers(snapshot: Snapshot, { raft, nodes }: Histo
     const role = nodes.nodes.get(machine.nodeId ?? '')?.removed ? null : 'worker';
     return { ...machine, role, raft: null, isLeader: false };
   });
-  return { ...snapshot, machines, quorum: null, nodes: [], services: [], tasks: [], networks: [] };
+  return { ...snapshot, machines, quorum: null, nodes: [], services: [], tasks: [], networks: [], decisions: [] };
 }
