@@ -53,7 +53,7 @@ export class PacketChecker {
   /** The backends chosen so far in each balancer's current round. A restarted daemon has new balancers. */
   private readonly rounds = new WeakMap<
     VirtualService,
-    { readonly among: readonly Destination[]; readonly had: Set<string> }
+    { readonly list: readonly Destination[]; readonly had: Set<string> }
   >();
   private violation: Violation | null = null;
 
@@ -133,9 +133,9 @@ export class PacketChecker {
   private checkRoundRobin(machine: string, balancer: VirtualService, choice: string): Violation | null {
     const among = balancer.destinations.filter(({ weight }) => weight > 0);
     let round = this.rounds.get(balancer);
-    const isSame = round?.among.length === among.length && among.every((one, i) => one === round!.among[i]);
-    if (!round || !isSame || round.had.size === among.length)
-      this.rounds.set(balancer, (round = { among, had: new Set() }));
+    // Nodes share a destination's object, so only the list's identity shows that one has gone and come back.
+    if (round?.list !== balancer.destinations || round.had.size === among.length)
+      this.rounds.set(balancer, (round = { list: balancer.destinations, had: new Set() }));
     if (!round.had.has(choice)) {
       round.had.add(choice);
       return null;
