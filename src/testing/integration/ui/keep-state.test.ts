@@ -1,16 +1,26 @@
 // @module-tag slow
 /** The Keep screen's state, with a session in place of the worker. */
 import { beforeEach, expect, test, vi } from 'vitest';
-import { Teacher } from '../../../testing/keep/teacher.ts';
-import sample from '../../../testing/testdata/saved-activities/keep-draft.json' with { type: 'json' };
-import { recapOf } from '../../app/course/chapter-recap.ts';
-import { deleteUserLesson, useUserLessons } from '../../player/store/user-lessons.ts';
-import { useCluster } from '../../state/cluster-store.ts';
-import { saveKeepDraft, useKeepDraft } from '../../state/keep-draft.ts';
-import { beginKeeping, changeChapter, renameLesson, setPrivateValues, undoEdit, useKeep } from './keep-state.ts';
+import { recapOf } from '../../../ui/app/course/chapter-recap.ts';
+import {
+  beginKeeping,
+  changeChapter,
+  renameLesson,
+  setPrivateValues,
+  undoEdit,
+  useKeep,
+} from '../../../ui/features/keep/keep-state.ts';
+import { deleteUserLesson, useUserLessons } from '../../../ui/player/store/user-lessons.ts';
+import { useCluster } from '../../../ui/state/cluster-store.ts';
+import { saveKeepDraft, useKeepDraft } from '../../../ui/state/keep-draft.ts';
+import { Teacher } from '../../keep/teacher.ts';
+import sample from '../../testdata/saved-activities/keep-draft.json' with { type: 'json' };
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
-vi.mock('../../state/worker-client.ts', () => ({ call: (call: never) => teacher.call(call), onSession: () => {} }));
+vi.mock('../../../ui/state/worker-client.ts', () => ({
+  call: (call: never) => teacher.call(call),
+  onSession: () => {},
+}));
 
 const PASSWORD = 'Sommer2026xK9';
 let teacher: Teacher;
