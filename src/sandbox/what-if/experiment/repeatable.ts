@@ -14,6 +14,9 @@ const AT_ONCE: Micros = 3_000_000;
 /** The managers notice a fault within this time, even with a long heartbeat period. */
 const NOTICED_WITHIN: Micros = 180_000_000;
 
+/** Only this many of the latest actions can overlap. The menu lists no more, and older ones lie far from a checkpoint. */
+const MAX_OVERLAPPING = 6;
+
 /** By a fault's input. Each answer costs a replay, and the past before an input never changes. */
 const hasMetUnnoticed = new WeakMap<RecordedInput, boolean>();
 
@@ -22,7 +25,7 @@ export function repeatableActions(travel: TimeTravel): Repeatable[] {
   const { branch, position } = travel;
   const { inputs } = branch.recording;
   const actions = indexedActions(branch).filter(({ firstInput }) => firstInput < position.inputs);
-  const found: Repeatable[] = [];
+  const found: (Omit<Repeatable, 'overlaps'> & { followsFault: boolean })[] = [];
   let previous: { at: Micros; isFault: boolean } | null = null;
   for (const [index, { action, firstInput }] of actions.entries()) {
     const own = inputs.slice(firstInput, actions[index + 1]?.firstInput ?? position.inputs);
@@ -39,17 +42,21 @@ export function repeatableActions(travel: TimeTravel): Repeatable[] {
       at: joined?.at ?? first.at,
       until: last.at,
       effects: [...new Set([...(joined?.effects ?? []), ...changes.flatMap((input) => effectOf(input) ?? [])])],
-      overlaps: joined?.overlaps ?? (sinceFault <= NOTICED_WITHIN && meetsUnnoticedFault(travel, first, from)),
+      followsFault: joined?.followsFault ?? sinceFault <= NOTICED_WITHIN,
     });
     previous = { at: last.at, isFault };
   }
-  return found.reverse();
+  return found.reverse().map(({ followsFault, ...action }, index) => ({
+    ...action,
+    overlaps: followsFault && index < MAX_OVERLAPPING && meetsUnnoticedFault(travel, action.subject.from),
+  }));
 }
 
-/** Returns true if, just before this input, the managers were still electing a leader or wrong about a node. */
-function meetsUnnoticedFault(travel: TimeTravel, input: RecordedInput, index: number): boolean {
-  if (travel.branch.world.isLarge || !travel.branch.recording.complete) return false;
-  return cached(hasMetUnnoticed, input, ({ at, after }) => {
+/** Returns true if, just before the input with this index, the managers were still electing a leader or wrong about a node. */
+function meetsUnnoticedFault(travel: TimeTravel, index: number): boolean {
+  const { world, recording } = travel.branch;
+  if (world.isLarge || !recording.complete) return false;
+  return cached(hasMetUnnoticed, recording.inputs[index]!, ({ at, after }) => {
     const before = travel.copyAt({ at, executed: after, inputs: index });
     const { hasQuorum, leader, misjudged } = conditionOf(before.snapshot());
     return hasQuorum && (leader === null || misjudged.length > 0);
