@@ -80,9 +80,12 @@ let agreedNames: readonly string[] = [];
 
 export function keepPrivateValues(names: readonly string[]): void {
   agreedNames = names;
+  const onVerdict = unconfirmed?.onVerdict;
   unconfirmed = null;
   notify(null);
   scheduleRecording();
+  // In paused time, nothing else would look at the goals again.
+  onVerdict?.();
 }
 
 /**
@@ -167,7 +170,7 @@ export async function recordUnsolved(): Promise<void> {
 }
 
 /** The latest replay that has not confirmed the goals. The next is due after `wait`, or as soon as the student acts. */
-let unconfirmed: { at: Micros; wait: Micros; commands: number } | null = null;
+let unconfirmed: { at: Micros; wait: Micros; commands: number; onVerdict: () => void } | null = null;
 let commandCount = 0;
 /** Counts the starts and ends of challenges, so that a late replay says nothing about another run. */
 let runCount = 0;
@@ -194,7 +197,8 @@ export function confirmGoals(challenge: AssignedChallenge, areMet: boolean, now:
     unconfirmed?.commands === commandCount && now >= unconfirmed.at && now < unconfirmed.at + unconfirmed.wait;
   if (isTooSoon) return;
   const isFirst = unconfirmed === null;
-  unconfirmed = { at: now, wait: unconfirmed ? 2 * unconfirmed.wait : FIRST_RETRY_DELAY, commands: commandCount };
+  const wait = unconfirmed ? 2 * unconfirmed.wait : FIRST_RETRY_DELAY;
+  unconfirmed = { at: now, wait, commands: commandCount, onVerdict };
   const run = runCount;
   notify({ is: 'checking' });
   const check = async (): Promise<void> => {
