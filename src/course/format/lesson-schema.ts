@@ -204,7 +204,7 @@ export const trialChecks = [
   /** A field of the Engine API's answer at this path. */
   form(
     { inspect: v.pipe(name, v.startsWith('/')), field: name },
-    { is: v.union([count, name, v.boolean()]), contains: name, on: name },
+    { is: v.union([count, name, v.boolean()]), contains: name, command: name, on: name },
   ),
   /** A file in this folder of a task is still there after the actions, or else after a crash of that task. */
   form({ keepsData: name, path: v.pipe(name, v.startsWith('/')) }, { after: actions }),

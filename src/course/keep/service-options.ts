@@ -5,6 +5,7 @@ import { FIELD_GROUPS, type FieldGroup, fieldsOf } from '../../docker/service-fi
 import type { ServiceView } from '../../protocol/snapshot.ts';
 import { quoted, serviceFlags } from '../../stacks/recreate/swarm-commands.ts';
 import type { Check } from '../format/check.ts';
+import type { InspectCheck } from '../trials/inspect-text.ts';
 import { valuesAt } from '../trials/inspect-trial.ts';
 
 export interface Option {
@@ -13,7 +14,7 @@ export interface Option {
   /** A new value replaces the option with the same key. */
   key: string;
   check: Check;
-  /** Further checks, for the words of a command or the fields of a flag's long form. */
+  /** Further checks, for a command's words or the fields of a flag's long form. */
   details?: readonly Check[];
 }
 
@@ -78,11 +79,9 @@ const LONG_FORMS: Readonly<Record<string, readonly string[]>> = {
 /** Docker sets these labels itself. */
 const DOCKERS_OWN = 'com.docker.';
 
-const SHELL = /^(?:\/bin\/)?((?:ba)?sh)$/;
-
 const nameOf = (flag: string): string => flag.split(' ', 1)[0]!;
 
-type Has = (path: string, is?: string | number | boolean) => Check;
+type Has = (path: string, is?: string | number | boolean) => InspectCheck;
 
 export function optionsOf(spec: api.ServiceSpec, view: ServiceView, networks: readonly api.Network[]): Option[] {
   const { name: service, mode } = view;
@@ -105,12 +104,10 @@ export function optionsOf(spec: api.ServiceSpec, view: ServiceView, networks: re
   });
   function command(key: string, text: string, field: string, words: readonly string[] = []): Option {
     const path = `${CONTAINER}.${field}`;
-    const details = [...new Set(words)].flatMap((word, index): Check | [] => {
-      // An image's entrypoint adds its server before a long option, as in `redis --requirepass`.
-      if (index === 0 && key === COMMAND && words[1]?.startsWith('--')) return [];
-      const shell = SHELL.exec(word)?.[1];
-      return shell ? { any: [has(path, shell), has(path, `/bin/${shell}`)] } : has(path, word);
-    });
+    // An image's entrypoint adds its server before a long option, as in `redis --requirepass`.
+    const spellings = key === COMMAND && words[1]?.startsWith('--') ? [words, words.slice(1)] : [words];
+    const any = spellings.map((some): Check => ({ ...has(path), command: some.map(quoted).join(' ') }));
+    const details = any.length > 1 ? [{ any }] : any;
     return { text, key, check: has(path), details };
   }
   return [

@@ -8,11 +8,14 @@ import { managerOf } from '../../stacks/failure-test/standing.ts';
 import { matchesCount } from '../format/check.ts';
 import { callDaemon, TrialError } from './calls.ts';
 import { type InspectCheck, inspectText, textOf } from './inspect-text.ts';
+import { isCommand } from './same-command.ts';
 
 export async function tryInspect(check: InspectCheck, sandbox: Sandbox): Promise<Verdict> {
   const body = await readObject(sandbox, check.on ?? managerOf(sandbox.world.snapshot()), check.inspect);
   const values = valuesAt(body, check.field);
-  return { holds: values.some((one) => matches(check, one)), saw: inspectText(check, values) };
+  const { command } = check;
+  const holds = values.some((one) => matches(check, one)) && (!command || isCommand(command, values.map(textOf)));
+  return { holds, saw: inspectText(check, values) };
 }
 
 /** Throws `TrialError` if the daemon refuses, or does not answer. */

@@ -72,6 +72,8 @@ test.each<[string, number, string, boolean]>([
   ['without the program that the image adds', 0, `${CACHE.replace(' redis-server', '')} placeholder1`, true],
   ['without the command', 0, 'docker service create -d --name cache redis:7', false],
   ['with another password', 0, `${CACHE} placeholder12`, false],
+  ['with its words in another order', 0, `${CACHE.replace('--requirepass', 'placeholder1')} --requirepass`, false],
+  ['with further words', 0, `${CACHE} placeholder1 --port 7000`, false],
   ['as in class', 3, WEB, true],
   ['with a longer value', 3, WEB.replace('COLOR=blue', 'COLOR=blueish'), false],
   ['with a writable volume', 3, WEB.replace(',readonly', ''), false],
@@ -81,10 +83,10 @@ test.each<[string, number, string, boolean]>([
   expect(await student.replay(await student.record())).toMatchObject({ isSolved });
 });
 
-test('a health check is asked for with a command that can be copied, and a shell has two names', async () => {
+test('a health check is asked for with a command that can be copied, and a script in any spelling', async () => {
   const teacher = await Teacher.at('1+1');
   await teacher.type(
-    "docker service create -d --name a --health-cmd 'test -d /' --health-interval 1s alpine sh -c 'sleep 999'",
+    "docker service create -d --name a --health-cmd 'test -d /' --health-interval 1s alpine sh -c 'date; sleep 999'",
     20,
   );
   const { lesson, source } = await teacher.keep((draft) => ({
@@ -94,7 +96,8 @@ test('a health check is asked for with a command that can be copied, and a shell
   expect.soft(source).toContain("--health-cmd 'test -d /'");
   expect.soft(source).toContain('Do this:\n\n\\- one\n\n\\- two');
   const student = await new Student(challengeOf(lesson, 0)).begin(7);
-  const own = 'docker service create -d --name a --health-cmd true --health-interval 1s alpine /bin/sh -c "sleep 999"';
+  const own =
+    'docker service create -d --name a --health-cmd true --health-interval 1s alpine /bin/sh -c "date;sleep  999"';
   await (await student.play([parseMove(`node1: ${own}`)])).wait(20);
   expect(await student.replay(await student.record())).toMatchObject({ isSolved: true });
 });
