@@ -76,8 +76,7 @@ export function stateOf<State>({ state, shared, serial }: Checkpoint<State>): St
 
 /** Lists the immutable objects: store objects, Raft log entries, the nodes' shared records and trace events. */
 function neverEdited({ state }: Kernel, machines: readonly Machine[]): object[] {
-  // The events come first. Most then keep their positions from one list to the next, and need no look-up.
-  const groups: Iterable<object>[] = [state.trace.ring.events];
+  const groups: Iterable<object>[] = [state.trace.pages, state.trace.latest];
   for (const { swarm } of machines) {
     if (!swarm.manager) continue;
     const { store, raftNode } = swarm.manager;

@@ -1,5 +1,5 @@
 /**
- * The trace records what happened, each event with its cause, in a ring buffer of fixed size.
+ * The trace records what happened, each event with its cause, in a buffer of fixed size.
  * Routine activity (heartbeats, delivered messages) emits no event, so that a quiet hour does not push a failure out of
  * the buffer. A hash over all events makes two runs comparable.
  */
@@ -9,23 +9,21 @@ import type { EventId, EventKind, Micros, ObjectRef, TraceEvent } from '../../pr
 /** The most events retained, which caps a simulation's history. The oldest are dropped first. */
 export const TRACE_CAPACITY = 40_000;
 
-/** A ring of the newest events: plain data. */
-interface Ring {
-  events: TraceEvent[];
-  /** The maximum number of events. */
-  capacity: number;
-  /** The index to overwrite next once the ring is full. */
-  next: number;
-}
+const PAGE_SIZE = 200;
 
 export interface TraceState {
   lastId: EventId;
   hash: number;
-  ring: Ring;
+  /** The number of events that are retained. */
+  capacity: number;
+  /** Oldest first. A full page is never edited, so a checkpoint shares it without reading its events. */
+  pages: (readonly TraceEvent[])[];
+  /** The events since the last full page. */
+  latest: TraceEvent[];
 }
 
 export function initialTrace(): TraceState {
-  return { lastId: 0, hash: 0x811c9dc5, ring: { events: [], capacity: TRACE_CAPACITY, next: 0 } };
+  return { lastId: 0, hash: 0x811c9dc5, capacity: TRACE_CAPACITY, pages: [], latest: [] };
 }
 
 /** Appends an event and folds it into the hash. */
@@ -46,18 +44,19 @@ export function record<Kind extends EventKind>(
   let hash = mix(mix(state.hash, kind), machine ?? '');
   for (const object of objects) hash = mix(hash, object);
   state.hash = mixNumber(mixNumber(hash, at), cause);
-  const { ring } = state;
-  if (ring.events.length < ring.capacity) ring.events.push(event);
-  else {
-    ring.events[ring.next] = event;
-    ring.next = (ring.next + 1) % ring.events.length;
+  if (state.latest.push(event) === PAGE_SIZE) {
+    state.pages.push(state.latest);
+    state.latest = [];
+    while ((state.pages.length - 1) * PAGE_SIZE >= state.capacity) state.pages.shift();
   }
   return event;
 }
 
-/** Stops the ring from growing. For callers that consume events as they are emitted and never look them up later. */
-export function stopGrowing({ ring }: TraceState): void {
-  ring.capacity = Math.max(1, ring.events.length);
+export const retainedCount = ({ lastId, capacity }: TraceState): number => Math.min(lastId, capacity);
+
+/** Stops the trace from growing. For callers that consume events as they are emitted and never look them up later. */
+export function stopGrowing(state: TraceState): void {
+  state.capacity = Math.max(1, retainedCount(state));
 }
 
 /** Folds an executed queue event into the hash, so that order counts even where nothing was traced. */
@@ -65,17 +64,17 @@ export function foldExecuted(state: TraceState, at: Micros, seq: number, kindLen
   state.hash = mixNumber(mixNumber(state.hash, at), seq * 31 + kindLength);
 }
 
-/** Returns the event with this id if it is still retained. The ids in the ring are consecutive. */
+/** Returns the event with this id if it is still retained. Ids are consecutive. */
 export function findEvent(state: TraceState, id: EventId): TraceEvent | undefined {
-  const { events, next } = state.ring;
-  const age = state.lastId - id;
-  return age >= 0 && age < events.length ? events[(next + events.length - 1 - age) % events.length] : undefined;
+  const { lastId, pages, latest } = state;
+  if (id > lastId || id <= lastId - retainedCount(state)) return undefined;
+  const index = id - 1 - (lastId - latest.length - pages.length * PAGE_SIZE);
+  return (pages[Math.floor(index / PAGE_SIZE)] ?? latest)[index % PAGE_SIZE];
 }
 
 /** Yields the retained events, oldest first. */
 export function* retainedEvents(state: TraceState): Generator<TraceEvent> {
-  const { events, next } = state.ring;
-  for (let i = 0; i < events.length; i++) yield events[(next + i) % events.length]!;
+  for (let id = state.lastId - retainedCount(state) + 1; id <= state.lastId; id++) yield findEvent(state, id)!;
 }
 
 /** Names share prefixes and differ at the end, so only their length and this many final characters are hashed. */

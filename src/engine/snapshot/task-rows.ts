@@ -7,7 +7,7 @@
 
 import { cached } from '../../lib/cached.ts';
 import { changedRows, splicesBetween } from '../../lib/row-changes.ts';
-import type { EventId, TraceEvent } from '../../protocol/events.ts';
+import type { EventId, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { NodeView, TaskView } from '../../protocol/snapshot.ts';
 import { claimFields } from '../../protocol/task-claims.ts';
 import { expandTemplate, templateContext } from '../manager/template/template-context.ts';
@@ -41,7 +41,7 @@ export class TaskRows {
   private readonly byService = new Map<string, ServiceTasks>();
   private nodes: NodeView[] = [];
   private readonly hosts = new Map<string, string>();
-  private readonly lastEvents = new Map<string, EventId>();
+  private readonly lastEvents = new Map<ObjectRef, EventId>();
   private removed: string[] = [];
   /** The rows whose views may be out of date. */
   private readonly stale = new Set<TaskRow>();
@@ -54,9 +54,9 @@ export class TaskRows {
     if (event.kind !== 'task.state' && event.kind !== 'task.created') return;
     for (const object of event.objects) {
       if (!object.startsWith('task:')) continue;
-      const id = object.slice('task:'.length);
-      this.lastEvents.set(id, event.id);
-      const row = this.byId.get(id);
+      this.lastEvents.set(object, event.id);
+      // A restored cluster reads its whole trace before it has any rows.
+      const row = this.byId.size > 0 && this.byId.get(object.slice('task:'.length));
       if (row) this.stale.add(row);
     }
   }
@@ -171,7 +171,7 @@ export class TaskRows {
     if (task.spec.attachment) return;
     const machine = this.hosts.get(task.nodeId) ?? null;
     const successor = this.successorOf(task, store);
-    const lastEvent = this.lastEvents.get(task.id) ?? 0;
+    const lastEvent = this.lastEvents.get(`task:${task.id}`) ?? 0;
     if (row.shown === task && view?.machine === machine && view.successor === successor && view.lastEvent === lastEvent)
       return;
     row.shown = task;
@@ -203,7 +203,7 @@ export class TaskRows {
   }
 
   private forgetRemoved(): void {
-    for (const id of this.removed) if (!this.byId.has(id)) this.lastEvents.delete(id);
+    for (const id of this.removed) if (!this.byId.has(id)) this.lastEvents.delete(`task:${id}`);
     this.removed = [];
   }
 }

@@ -7,7 +7,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { defaultScenario, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Cluster } from '../../engine/cluster.ts';
-import { TRACE_CAPACITY } from '../../engine/kernel/trace.ts';
+import { retainedCount, TRACE_CAPACITY } from '../../engine/kernel/trace.ts';
 import { createCluster } from '../../images/clusters.ts';
 import type { Start } from '../../protocol/start.ts';
 import { applyInput, type TimedInput } from '../fixtures/timed-inputs.ts';
@@ -52,7 +52,7 @@ function grow(what: string, start: Start, busy: boolean): Measurement[] {
     { ...fact('after a virtual hour', hours[0]!), beside: references.heap },
     fact(`highest at the end of an hour, of ${HOURS}`, Math.max(...hours)),
     fact(`after ${HOURS} virtual hours`, hours.at(-1)!),
-    fact('events remembered of all there were', trace.ring.events.length, `of ${count(trace.lastId)}`),
+    fact('events remembered of all there were', retainedCount(trace), `of ${count(trace.lastId)}`),
   ];
 }
 
