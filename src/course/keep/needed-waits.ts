@@ -62,8 +62,8 @@ class HurriedRun {
   added: readonly number[];
   readonly #search: WaitSearch;
   #player: StepPlayer;
-  /** Copies from the beginning of the latest gaps that are shortened. */
-  readonly #copies = new Map<number, StepPlayer>();
+  /** A second run, which has played this many steps. It follows only when a mend needs a place to begin. */
+  #trailing: { player: StepPlayer; steps: number } | null = null;
 
   constructor(search: WaitSearch, player: StepPlayer) {
     this.#search = search;
@@ -76,11 +76,6 @@ class HurriedRun {
   }
 
   play(index: number): Promise<Outcome> {
-    const near = this.shortenedBefore(index).slice(-NEAR_GAPS);
-    for (const gap of this.#copies.keys()) if (!near.includes(gap)) this.#copies.delete(gap);
-    // A copy would lack the jobs that run in the background.
-    const hasJob = this.#search.actions.slice(0, index).some(({ move }) => /(?<![&>|])&(?![&>])/.test(move ?? ''));
-    if (near.includes(index - 1) && !hasJob) this.#copies.set(index - 1, this.#player.fork({ keepsDecisions: true }));
     return playStep(this.#search, this.#player, index, this.added);
   }
 
@@ -88,7 +83,9 @@ class HurriedRun {
   async mend(index: number, gaps: readonly number[], isRight: (outcome: Outcome) => boolean): Promise<boolean> {
     if (gaps.length === 0) return false;
     const { actions, open } = this.#search;
-    const copy = this.#copies.get(gaps[0]!);
+    // A copy would lack the jobs that run in the background.
+    const hasJob = actions.slice(0, index).some(({ move }) => /(?<![&>|])&(?![&>])/.test(move ?? ''));
+    const copy = hasJob ? null : await this.#before(gaps[0]!);
     const attempt = async (added: readonly number[]) => {
       const player = copy?.fork({ keepsDecisions: true }) ?? (await open());
       for (let step = copy ? gaps[0]! + 1 : 0; step < index; step++) await playStep(this.#search, player, step, added);
@@ -107,10 +104,17 @@ class HurriedRun {
         break;
       }
     }
-    const changed = best.added.findIndex((seconds, gap) => seconds !== this.added[gap]);
-    for (const gap of this.#copies.keys()) if (changed >= 0 && gap > changed) this.#copies.delete(gap);
     [this.added, this.#player] = [best.added, best.player];
     return true;
+  }
+
+  /** Returns a player at the beginning of a gap, which is only to be copied. */
+  async #before(gap: number): Promise<StepPlayer> {
+    if (!this.#trailing || this.#trailing.steps > gap + 1)
+      this.#trailing = { player: await this.#search.open(), steps: 0 };
+    const trailing = this.#trailing;
+    while (trailing.steps <= gap) await playStep(this.#search, trailing.player, trailing.steps++, this.added);
+    return trailing.player;
   }
 }
 
