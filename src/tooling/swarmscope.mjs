@@ -1,10 +1,12 @@
 #!/usr/bin/env node
 // The entry point of `npx swarmscope`. The package contains the built page and one file per command
 // (`bundle-for-node.mjs`).
+import module from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { ensureNodeVersion } from './node-version.mjs';
 
 ensureNodeVersion();
+module.enableCompileCache();
 
 const sources = {
   page: 'src/node/serve/page-main.ts',
