@@ -7,6 +7,7 @@ import { findProgram, type NoProgram } from '../catalogue/find-program.ts';
 import { distributionOf } from '../catalogue/image-files.ts';
 import { baseName } from '../catalogue/image-tools.ts';
 import { bad, noteIgnored, type Output, skipped } from './command.ts';
+import { echoArguments } from './dash.ts';
 import { isUnsimulatedFile } from './file-commands.ts';
 import { type MemoryDemand, memoryDemandOf, pipedDemandOf, STRESS_FAILURE } from './memory-hog.ts';
 import { listen, wantsToListen } from './netcat-listener.ts';
@@ -84,7 +85,8 @@ export function dispatch(call: Call, state: ScriptState, path: string, starter?:
   const unknown = READS_NO_FILES.test(name) ? undefined : args.find((word) => isUnsimulatedFile(context, word));
   const hasAllInput = state.reading === 'all';
   if (hasAllInput) stdin = takeAllInput(context, state);
-  const output = unknown === undefined ? command(context, args, stdin, name) : skipped(`${name} of ${unknown}`);
+  const words = isOwn && name === 'echo' && isDash(state) ? echoArguments(args) : args;
+  const output = unknown === undefined ? command(context, words, stdin, name) : skipped(`${name} of ${unknown}`);
   if (output.readInput && source) source.input = '';
   // The command runs again when the process's own stdin has ended.
   else if (output.readInput && state.input && !hasAllInput) return startReading(context, state, 'all');

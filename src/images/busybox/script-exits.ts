@@ -12,7 +12,10 @@ export function obeySignal(context: ProgramContext, state: ScriptState): void {
   const owner = state.frames.findLastIndex(
     ({ kind, parent }) => kind === 'subshell' && !Object.values(parent?.scope.traps ?? {}).includes(action),
   );
-  pushFrame(context, state, 'trap', compileScript(context, action), { statusBefore: state.status, owner });
+  pushFrame(context, state, 'trap', compileScript(context, state.scope.options, action), {
+    statusBefore: state.status,
+    owner,
+  });
 }
 
 /** Exits the innermost shell. If it has an EXIT trap, it continues with that first. */
@@ -24,7 +27,7 @@ export function leave(context: ProgramContext, state: ScriptState, code: number)
   state.status = code;
   if (last) {
     state.scope.traps.EXIT = '';
-    Object.assign(frame, { code: compileScript(context, `${last}\nexit ${code}`), at: 0 });
+    Object.assign(frame, { code: compileScript(context, state.scope.options, `${last}\nexit ${code}`), at: 0 });
   } else if (state.frames.length > 1) popFrame(context, state);
   else {
     context.exit(code);

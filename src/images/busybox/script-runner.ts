@@ -198,7 +198,7 @@ export function serve(context: ProgramContext, state: ScriptState): void {
   }
   if (reading === 'prompt') {
     if (line === null) return context.exit(state.status);
-    const code = compileScript(context, `${state.typed}${line}\n`);
+    const code = compileScript(context, state.scope.options, `${state.typed}${line}\n`);
     const last = code.at(-1);
     const isOpen = (last?.op === 'invalid' && last.isIncomplete) || /(^|[^\\])\\$/.test(line);
     state.typed = isOpen ? `${state.typed}${line}\n` : '';

@@ -57,7 +57,7 @@ export function initialState(context: ProgramContext, argv: readonly string[]): 
   const [text = '', ...parameters] = operands;
   const isInline = options.includes('c');
   const readsCommands = startsShell && !isInline && (operands.length === 0 || options.includes('s'));
-  const code = isInline ? compileScript(context, text) : readsCommands ? [] : compileCommand(argv);
+  const code = isInline ? compileScript(context, options, text) : readsCommands ? [] : compileCommand(argv);
   return Object.assign(initialShell(code, isInline && parameters.length > 0 ? parameters : [name], options), {
     pending: [],
     background: null,

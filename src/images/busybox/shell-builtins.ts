@@ -45,7 +45,7 @@ export const BUILTINS: Readonly<Record<string, (call: Call) => void>> = {
     assign(state, args);
   },
   eval: ({ context, state, args, streams }) =>
-    pushFrame(context, state, 'block', compileScript(context, args.join(' ')), streams),
+    pushFrame(context, state, 'block', compileScript(context, state.scope.options, args.join(' ')), streams),
   export: withOptions('export', 'p', (call, { operands }) => {
     if (operands.length > 0) return assign(call.state, operands, true);
     printVariables(call, 'export ', variablesOf(childContext(call.context, call.state)));
@@ -228,7 +228,7 @@ function leaveLoop({ context, state, args }: Call, isBreak: boolean): void {
 function source({ context, state, args: [path = ''], streams }: Call): void {
   const text = readFile(context, path);
   if (text === null) throw new ShellError(`.: can't open '${path}': ${readError(context, path)}`);
-  pushFrame(context, state, 'source', compileScript(context, text), streams);
+  pushFrame(context, state, 'source', compileScript(context, state.scope.options, text), streams);
 }
 
 /** Simplified: the commands run one after the other, and the status is that of the last. */
@@ -293,7 +293,7 @@ export function startShell(call: Call, name: string, stdin: string): void {
   const environment = variablesOf(childContext(context, state));
   const unset = [...variablesOf(context).keys()].map((variable) => [variable, null]);
   const parameters = isInline ? rest : operands;
-  pushFrame(context, state, 'subshell', compileScript(context, text), streams);
+  pushFrame(context, state, 'subshell', compileScript(context, options, text), streams);
   state.scope = {
     variables: Object.fromEntries([...unset, ...environment]),
     exported: [...environment.keys()],

@@ -1,4 +1,4 @@
-/** What a container's shell can run depends on which shell it is, and on who starts the command. */
+/** Shells differ in their syntax and builtins, and a command that another program starts has no builtins at all. */
 import { expect, test } from 'vitest';
 import { ProgramHarness } from '../../testing/fixtures/runtime/program-harness.ts';
 
@@ -38,6 +38,8 @@ const BASHISMS = [
   ['a=abc; : ${a/b/c}', 2, 'sh: Bad substitution'],
   ['a=abc; : ${a:1}', 2, 'sh: Bad substitution'],
   [': <<< a', 2, 'sh: syntax error: redirection unexpected'],
+  ['function f { :; }', 2, 'sh: syntax error: unexpected "}"'],
+  ['function f() { :; }', 2, 'sh: syntax error: unexpected "("'],
 ] as const;
 
 test.each(BASHISMS)('dash lacks %s', (text, exit, error) => {
@@ -47,6 +49,19 @@ test.each(BASHISMS)('dash lacks %s', (text, exit, error) => {
 
 test.each(['alpine', 'nginx:alpine', 'fedora', 'acme/base'])('the sh of %s has [[', (image) => {
   expect(run(image, 'sh', '[[ a == a ]]')).toEqual([0, '']);
+});
+
+test.each([
+  ['echo -e "a\\tb"', '-e a\tb', 'a\tb'],
+  ['echo -n "a\\nb"; echo c', 'a\nbc', 'a\\nbc'],
+  ['echo -ne a; /bin/echo -e b', '-ne a\nb', 'ab'],
+  ['false &> /dev/null || echo failed', '', 'failed'],
+  ['echo $(echo a &>> /f)-$(cat /f) "&>"', 'a- &>', '-a &>'],
+])('dash reads %s differently', (text, inDash, inBash) => {
+  expect([run('debian', 'sh', text), run('debian', 'bash', text)]).toEqual([
+    [0, inDash],
+    [0, inBash],
+  ]);
 });
 
 test('dash has no /dev/tcp', () => {

@@ -1,13 +1,14 @@
 /**
  * Compiles the syntax tree of a container's shell script into instructions, so that a sleeping script is plain data.
  *
- * Simplified: every shell parses bash's syntax and Windows line ends. Dash refuses the commonest parts when they run.
+ * Simplified: every shell parses bash's syntax and Windows line ends. Dash refuses or misreads only the commonest parts.
  */
 import type * as syntax from 'unbash';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { memoized } from '../../lib/memoized.ts';
 import { escapePattern } from '../../lib/regex/glob.ts';
 import { parseShell, type SyntaxProblem } from '../../lib/shell/syntax.ts';
+import { asDashReads } from './dash.ts';
 import { literal, parameter, unsimulated, type Word, type WordPart, WordReader } from './shell-words.ts';
 
 /** `operator` is as written, such as `2>&` or `<<`. The target of a here-document is its body. */
@@ -68,11 +69,16 @@ export type Instruction =
   /** Stands for the rest of a script from its first syntax error. `isIncomplete`: more lines could correct it. */
   | { op: 'invalid'; problem: string; isIncomplete: boolean };
 
-/** Health checks and crash loops run the same script again and again. Running does not change its instructions. */
-const compileStrictly = memoized((text) => compile(text, false));
+type Dialect = 'bash' | 'dash' | 'lenient';
 
-export function compileScript({ earlier }: ProgramContext, text: string): Instruction[] {
-  return earlier.includes('lenientScripts') ? compile(text, true) : compileStrictly(text);
+/** Health checks and crash loops run the same script again and again. Running does not change its instructions. */
+const compileForBash = memoized((text) => compile(text, 'bash'));
+const compileForDash = memoized((text) => compile(text, 'dash'));
+
+/** `options` are the shell's option letters. */
+export function compileScript({ earlier }: ProgramContext, options: string, text: string): Instruction[] {
+  if (earlier.includes('lenientScripts')) return compile(text, 'lenient');
+  return options.includes('D') ? compileForDash(text) : compileForBash(text);
 }
 
 /** Returns the code for one command whose words need no expansion. */
@@ -81,12 +87,16 @@ export function compileCommand(argv: readonly string[], starter?: string): Instr
 }
 
 /** A shell reads a script command by command, so the lines before a syntax error run. */
-function compile(text: string, isLenient: boolean): Instruction[] {
+function compile(text: string, dialect: Dialect): Instruction[] {
+  const isLenient = dialect === 'lenient';
   const source = `${text.replaceAll('\r\n', '\n')}\n`;
   const parsed = isLenient ? parseSkipping(source) : parseShell(source);
-  if (parsed.ok) return new Compiler(source, isLenient).compile(parsed.script);
+  if (parsed.ok) {
+    const read = dialect === 'dash' ? asDashReads(source, parsed.script) : source;
+    return read === source ? new Compiler(source, dialect).compile(parsed.script) : compile(read, dialect);
+  }
   const { error } = parsed;
-  const before = isLenient || error.intactUpTo === 0 ? [] : compile(source.slice(0, error.intactUpTo), false);
+  const before = isLenient || error.intactUpTo === 0 ? [] : compile(source.slice(0, error.intactUpTo), dialect);
   return [...before, { op: 'invalid', problem: wordsFor(error), isIncomplete: error.kind === 'incomplete' }];
 }
 
@@ -123,7 +133,7 @@ const quotedWord = (word: Word): Word => word.map((part) => ({ ...part, quoted: 
 
 class Compiler {
   private readonly source: string;
-  private readonly isLenient: boolean;
+  private readonly dialect: Dialect;
   private code: Instruction[] = [];
   private slots = 0;
   /**
@@ -132,13 +142,13 @@ class Compiler {
    */
   private readonly words = new WordReader((text) => {
     const slot = this.slots++;
-    this.code.push({ op: 'group', kind: 'subshell', code: compile(text, this.isLenient), redirections: [], slot });
+    this.code.push({ op: 'group', kind: 'subshell', code: compile(text, this.dialect), redirections: [], slot });
     return slot;
   });
 
-  constructor(source: string, isLenient: boolean) {
+  constructor(source: string, dialect: Dialect) {
     this.source = source;
-    this.isLenient = isLenient;
+    this.dialect = dialect;
   }
 
   compile(script: syntax.Script): Instruction[] {
@@ -314,7 +324,7 @@ class Compiler {
   private simple({ name, prefix, suffix, pos, end }: syntax.Command): Command {
     // The parser takes `!(COMMAND)` for one of bash's extended patterns, which no shell has by default.
     if (name?.text.startsWith('!(') && name.pos === pos) {
-      const code = compile(`! ${this.source.slice(pos + 1, end)}`, this.isLenient);
+      const code = compile(`! ${this.source.slice(pos + 1, end)}`, this.dialect);
       return this.emit({ op: 'group', kind: 'block', code, redirections: [] });
     }
     const command = simpleCommand([]);
