@@ -132,7 +132,7 @@ test('a file of nano, a What if and a question survive a reload, and the lesson 
   await keep.expectSameEnd();
   await button(keep.screen, 'Edit as Markdown').click();
   await expect(page.getByLabel('Markdown of the lesson')).toHaveValue(
-    /> hello \[class\][\s\S]*say: Nothing at all[\s\S]*action: latest/,
+    /> hello \[class\][\s\S]*say: Nothing at all[\s\S]*action: latest[\s\S]*This was the result in class/,
   );
   await button(page, 'Preview').click();
   const column = new LessonColumn(swarm);

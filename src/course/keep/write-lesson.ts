@@ -106,7 +106,7 @@ function bodyOf(chapter: KeptChapter, { recap, commands, tried }: ChapterResult)
       // The question only says "these commands".
       ...(asked.commands ? [fenced('text', withoutFences(asked.commands.trim().split('\n')))] : []),
       form === 'prediction'
-        ? predict(prediction, [asked.answer[0] ?? '', asked.answer.slice(1).join(' ')], asked)
+        ? predict(prediction, [asked.answer[0] ?? '', [...asked.answer.slice(1), ofTheClass()].join(' ')], asked)
         : prose(asked.answer.join(' ')),
     ];
   if (form === 'prediction')
@@ -127,6 +127,9 @@ function bodyOf(chapter: KeptChapter, { recap, commands, tried }: ChapterResult)
     ...outputOf(commands),
   ];
 }
+
+/** A student's experiment repeats their own history, whose tasks and timers are not those of the class. */
+const ofTheClass = (): string => t`This was the result in class. An experiment on your own cluster can differ.`;
 
 /** The right answer to a chapter's prediction, and its explanation. Without a recap, it is the last line of output. */
 export function answerOf({ recap, commands }: ChapterResult): ChapterResult['recap'] {

@@ -121,7 +121,7 @@ test('clicks, the Browser, a followed request, the view and a What if', async ()
   expect([request!.follow, buttonsOf(request!)[0]]).toEqual([true, { kind: 'request', host: 'node4', port: 80 }]);
   expect(failure).toMatchObject({ view: 'raft', layers: { gossip: 'on', volumes: 'off' } });
   expect(whatIf!.predict).toMatchObject({
-    because: 'By far.',
+    because: expect.stringMatching(/^By far\. This was the result in class/),
     experiment: { setting: 'heartbeat', value: '1', about: ['power-off node1'] },
   });
   // The grading lists the question without its step's title.
