@@ -18,6 +18,9 @@ const TAG = /^\w[\w.-]{0,127}$/;
 const DIGEST = /^[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}$/;
 const MAX_NAME = 254;
 
+/** A registry on the loopback, on a host name without a domain, or on the hosts' network. */
+export const CLUSTER_REGISTRY = /^(localhost|[^./]+:\d+|(127\.\d+\.\d+|192\.168\.99)\.\d+(:\d+)?)\//;
+
 /** Parses a familiar image name. Returns null if it is invalid. */
 export function parseImageReference(text: string): ImageReference | null {
   if (/^[a-f0-9]{64}$/.test(text)) return null;

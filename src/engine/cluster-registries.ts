@@ -1,14 +1,12 @@
 /** The registries that run in the cluster: their users and their storage. */
 import type { Machine } from './machine.ts';
-import { type Container, type Image, isUp } from './runtime/container.ts';
-import type { ContainerFiles } from './runtime/container-files.ts';
-import { parseReference } from './runtime/registry.ts';
+import { type Image, isUp } from './runtime/container.ts';
+import type { ImageReference } from './runtime/registry.ts';
 import { domainOf, isClusterDomain, usersPathOf } from './runtime/registry-access.ts';
+import { holdsImage, type RegistryContainer, writeImage } from './runtime/registry-storage.ts';
 
-interface RunningRegistry {
+interface RunningRegistry extends RegistryContainer {
   machine: Machine;
-  config: Container['config'];
-  files: ContainerFiles;
 }
 
 function* registriesOn(machines: readonly Machine[], port: number): Generator<RunningRegistry> {
@@ -38,29 +36,26 @@ export function registryUsers(machines: readonly Machine[], port: number): strin
   return null;
 }
 
-export function registryAt(machines: readonly Machine[], domain: string): RunningRegistry | undefined {
+function registriesAt(machines: readonly Machine[], domain: string | null): RunningRegistry[] {
+  if (!isClusterDomain(domain)) return [];
   const port = domain.split(':')[1];
-  return (port ? [Number(port)] : [443, 80]).flatMap((one) => [...registriesOn(machines, one)])[0];
+  return (port ? [Number(port)] : [443, 80]).flatMap((one) => [...registriesOn(machines, one)]);
 }
 
+export const runsRegistry = (machines: readonly Machine[], domain: string): boolean =>
+  registriesAt(machines, domain).length > 0;
+
+/** Simplified: of several registries on one port, any that has the image serves it. */
+export const servesImage = (machines: readonly Machine[], repository: string, digest: string): boolean =>
+  registriesAt(machines, domainOf(repository)).some((registry) => holdsImage(registry, repository, digest));
+
 /**
- * Records a push in the storage of the registry that the name addresses. `distribution: registry/storage/paths.go`
- * Simplified: only link files are written, in the first registry on that port, and pulls do not read them.
+ * Records a push in the storage of the registry that the name addresses. Returns true if the image depends on that.
+ * Simplified: of several registries on one port, the first gets it.
  */
-export function storePush(machines: readonly Machine[], name: string, { id, digest }: Image): void {
-  const reference = parseReference(name);
-  const domain = reference && domainOf(reference.repository);
-  if (!reference || !isClusterDomain(domain)) return;
-  const registry = registryAt(machines, domain);
-  if (!registry) return;
+export function storePush(machines: readonly Machine[], reference: ImageReference, image: Image): boolean {
+  const [registry] = registriesAt(machines, domainOf(reference.repository));
+  if (!registry) return false;
   registry.machine.activity++;
-  const root = `/var/lib/registry/docker/registry/v2/repositories${reference.repository.slice(domain.length)}`;
-  const links = [
-    [`_layers/${id.replace(':', '/')}`, id],
-    [`_manifests/revisions/${digest.replace(':', '/')}`, digest],
-    [`_manifests/tags/${reference.tag}/current`, digest],
-    [`_manifests/tags/${reference.tag}/index/${digest.replace(':', '/')}`, digest],
-  ] as const;
-  for (const [folder, target] of links)
-    if (registry.files.makeFolder(`${root}/${folder}`, true).ok) registry.files.write(`${root}/${folder}/link`, target);
+  return writeImage(registry, reference, image);
 }

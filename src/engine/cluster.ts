@@ -35,7 +35,7 @@ import {
   initialConnections,
 } from './client-connections.ts';
 import { clientTargets } from './client-targets.ts';
-import { registryAt, registryUsers, storePush } from './cluster-registries.ts';
+import { registryUsers, runsRegistry, servesImage, storePush } from './cluster-registries.ts';
 import { withReport } from './command-log.ts';
 import { decisionsBehind, directoryOf, idLocator } from './directory.ts';
 import { applyFault } from './faults.ts';
@@ -800,8 +800,9 @@ export class Cluster {
       registryUsers: (port) => registryUsers(this.machines, port),
       gossipPeer: (name) => this.byName.get(name)!.network.db,
       diskOf: (name) => this.byName.get(name)!.runtime.state,
-      runsRegistry: (domain) => registryAt(this.machines, domain) !== undefined,
-      storePush: (name, image) => storePush(this.machines, name, image),
+      runsRegistry: (domain) => runsRegistry(this.machines, domain),
+      servesImage: (repository, digest) => servesImage(this.machines, repository, digest),
+      storePush: (reference, image) => storePush(this.machines, reference, image),
       reply: (id, response) => {
         if (response.status >= 400 && world.rejected.push(id) > MAX_REJECTED_IDS) world.rejected.shift();
         this.replies.push({ type: 'response', id, response });

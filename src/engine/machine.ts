@@ -42,6 +42,7 @@ import type { DataLedger } from './runtime/data-ledger.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialLogPublisher, LogPublisher, type LogPublisherState } from './runtime/log-publisher.ts';
 import type { OutsideStorage } from './runtime/outside-storage.ts';
+import type { ImageReference } from './runtime/registry.ts';
 import type { RegistryUsers } from './runtime/registry-access.ts';
 import { initialRuntime, Runtime, type RuntimeState } from './runtime/runtime.ts';
 import type { RuntimeResult } from './runtime/runtime-host.ts';
@@ -78,7 +79,8 @@ export interface MachineOutlet {
   runsRegistry(domain: string): boolean;
   gossipPeer(machine: string): NetworkDb;
   diskOf(machine: string): RuntimeState;
-  storePush(name: string, image: Image): void;
+  storePush(reference: ImageReference, image: Image): boolean;
+  servesImage(repository: string, digest: string): boolean;
   reply(id: number, response: ApiResponse): void;
   chunk(id: number, chunk: ApiChunk): void;
   end(id: number, error?: string): void;
@@ -182,7 +184,8 @@ export class Machine {
       architecture: () => this.architecture,
       registryUsers: (port) => outlet.registryUsers(port),
       runsRegistry: (domain) => outlet.runsRegistry(domain),
-      storePush: (name, image) => outlet.storePush(name, image),
+      storePush: (reference, image) => outlet.storePush(reference, image),
+      servesImage: (repository, digest) => outlet.servesImage(repository, digest),
       isDiskFull: () => hardware.machine(name).disk.full,
       inference: outlet.inference,
       dataLedger: outlet.dataLedger,

@@ -93,7 +93,7 @@ export class SnapshotBuilder {
     if (this.quorum?.leader !== null) this.leaderlessSince = null;
     this.links = keep<readonly LinkView[]>(this.links, linkViews(hardware));
     this.highlights = keep(this.highlights, this.source.highlights);
-    const pushed = Object.values(present[0]?.runtime.state.registry.pushed ?? {});
+    const pushed = present[0]?.runtime.images.pushed().map(([, image]) => image) ?? [];
     this.pushedImages = keep(this.pushedImages, builtImageViews(pushed));
     const { nodes, services, tasks, cluster, networks } = manager ? this.swarmRows(manager) : NO_SWARM;
     const network = this.network.build(nodeNetworks, fabric);

@@ -5,7 +5,7 @@
 import type { Start } from './start.ts';
 
 /** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
-export const ENGINE_VERSION = 15;
+export const ENGINE_VERSION = 16;
 
 /** Each earlier rule, with the first version that no longer had it. Saved work holds these names. */
 const ENDED_IN = {
@@ -47,6 +47,8 @@ const ENDED_IN = {
   noInterrupts: 15,
   /** If the background clients gave up after 1 s, a step counted a failure when it happened, and awaited no request. */
   countsOnFailure: 15,
+  /** An image that was pushed to a registry container outlived its files, and could be pulled while it was down. */
+  lastingRegistries: 16,
 } as const;
 
 /** The background clients' timeout under `impatientClients`. */

@@ -3,6 +3,7 @@
  * Simplified: pull time does not depend on image size.
  */
 
+import { CLUSTER_REGISTRY } from '../../docker/image-reference.ts';
 import type { PullRefusal } from '../../protocol/event-payloads.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -11,17 +12,18 @@ import type { Container, Image } from './container.ts';
 import type { PublishedPlatforms } from './image-library.ts';
 import { choosePlatform, noManifestText, platformOfHost, platformOfImage } from './platforms.ts';
 import {
-  CLUSTER_REGISTRY,
   digestName,
   familiarName,
   findInRegistry,
   hasRepository,
   type ImageReference,
+  isInContainer,
   parseReference,
   type Registry,
   storeInRegistry,
 } from './registry.ts';
 import { type Denial, denialOf, deniedPullText, domainOf, type Login } from './registry-access.ts';
+import { holdsImage, type RegistryContainer } from './registry-storage.ts';
 import { done, failed, type RuntimeHost } from './runtime-host.ts';
 
 const PULL_TIME = { least: milliseconds(250), most: milliseconds(750) };
@@ -88,7 +90,29 @@ export class ImageStore {
 
   /** Returns the image that a pull of this reference gets, or null. */
   inRegistry(reference: ImageReference): Image | null {
-    return findInRegistry(this.host.library, this.state.registry, reference);
+    const image = findInRegistry(this.host.library, this.state.registry, reference);
+    return image && this.isServed(reference.repository, image) ? image : null;
+  }
+
+  /** Returns the latest push of each `name:tag` that can still be pulled: from this registry, if one is given. */
+  pushed(registry?: RegistryContainer): [name: string, image: Image][] {
+    return Object.entries(this.state.registry.pushed).filter(([name, image]) =>
+      this.isServed(name.slice(0, name.lastIndexOf(':')), image, registry),
+    );
+  }
+
+  private isServed(repository: string, image: Image, registry?: RegistryContainer): boolean {
+    if (!isInContainer(this.state.registry, repository, image)) return true;
+    if (registry) return holdsImage(registry, repository, image.digest);
+    return this.host.servesImage?.(repository, image.digest) === true;
+  }
+
+  /** Returns true if the image was pushed to a registry container, and none runs at that address now. */
+  isRegistryDown(reference: ImageReference): boolean {
+    const { repository } = reference;
+    const image = findInRegistry(this.host.library, this.state.registry, reference);
+    if (!image || !isInContainer(this.state.registry, repository, image)) return false;
+    return !this.host.runsRegistry(domainOf(repository)!);
   }
 
   /** Returns a note if a real daemon could not reach this repository's registry. Simplified: the transfer still works. */
@@ -229,8 +253,9 @@ export class ImageStore {
     if (!image || !reference) return;
     const { isLocal: _, ...pushed } = image;
     this.state.images.set(name, pushed);
-    storeInRegistry(this.state.registry, reference, pushed);
-    this.host.storePush?.(name, pushed);
+    const isStored = this.host.storePush?.(reference, pushed) === true;
+    const isLasting = !isStored || this.kernel.earlier.includes('lastingRegistries');
+    storeInRegistry(this.state.registry, reference, pushed, !isLasting);
   }
 }
 

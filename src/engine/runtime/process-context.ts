@@ -30,8 +30,8 @@ export interface ProcessesHost {
   find(container: string): Container | undefined;
   image(container: Container): Image | null;
   files(container: Container): ContainerFiles;
-  /** Returns the images pushed to the registry, as `name:tag`. */
-  pushed(): readonly string[];
+  /** Returns the images that a registry in this container has, as `name:tag`. */
+  pushed(container: Container): readonly string[];
   swarmStore(container: Container): ProgramContext['swarmStore'];
   /** Infers the ports and calls of stand-ins, the generic servers that play images which are not simulated. */
   readonly inference: WiringSource | undefined;
@@ -155,7 +155,7 @@ export class ProcessContext implements ProgramContext {
   }
 
   get pushed(): readonly string[] {
-    return this.runner.host.pushed();
+    return this.runner.host.pushed(this.container);
   }
 
   get swarmStore(): ProgramContext['swarmStore'] {

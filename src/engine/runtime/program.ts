@@ -69,7 +69,7 @@ export interface ProgramContext {
   readonly architecture: string;
   /** Asks for this much memory. Returns false if the kernel kills the caller instead, which must then end with 137. */
   allocate(bytes: number): boolean;
-  /** The images pushed to the registry, as `name:tag`. */
+  /** The images that a registry in this container has, as `name:tag`. */
   readonly pushed: readonly string[];
   /** The swarm's store, as a mounted `docker.sock` exposes it. Null unless this machine is a manager. Reading it is a request. */
   readonly swarmStore: StoreReader | null;

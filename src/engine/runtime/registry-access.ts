@@ -79,3 +79,10 @@ export function deniedPullText(repository: string, tag: string, denial: Denial):
     return `pull access denied for ${repository}, repository does not exist or may require 'docker login': denied: requested access to the resource is denied`;
   return `Head "${registryUrl(domain)}${repository.slice(domain.length + 1)}/manifests/${tag}": ${DENIAL_TEXT[denial]}`;
 }
+
+/** The daemon's error for a registry in the cluster that is not running. */
+export function refusedText(repository: string): string {
+  const domain = domainOf(repository)!;
+  const address = domain.replace(/^localhost/, '127.0.0.1') + (domain.includes(':') ? '' : ':443');
+  return `Get "${registryUrl(domain)}": dial tcp ${address}: connect: connection refused`;
+}

@@ -3,10 +3,10 @@
  * they are the same on every host and in every run.
  *
  * Simplified: one registry serves all names, and a pushed image is pulled back unchanged. A registry in the cluster has
- * only what was pushed to it.
+ * only what was pushed to it, and `ImageStore` asks whether it still does.
  */
 
-import { familiarRepository, parseImageReference } from '../../docker/image-reference.ts';
+import { CLUSTER_REGISTRY, familiarRepository, parseImageReference } from '../../docker/image-reference.ts';
 import { deepEqual } from '../../lib/deep-equal.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import { memoized } from '../../lib/memoized.ts';
@@ -18,9 +18,6 @@ import type { Image } from './container.ts';
 import type { ImageLibrary } from './image-library.ts';
 
 const FIRST_LANES = Int32Array.from({ length: 8 }, (_, lane) => 0x811c9dc5 ^ Math.imul(lane + 1, 0x9e3779b9));
-
-/** A registry on the loopback, on a host name without a domain, or on the hosts' network. */
-export const CLUSTER_REGISTRY = /^(localhost|[^./]+:\d+|(127\.\d+\.\d+|192\.168\.99)\.\d+(:\d+)?)\//;
 
 /** A parsed image reference. The tag defaults to `latest`. */
 export interface ImageReference {
@@ -51,10 +48,21 @@ function storedName(name: string): string {
   return CLUSTER_REGISTRY.test(name) ? name.replace(/^[^/:]+/, 'localhost') : name;
 }
 
-export function storeInRegistry(registry: Registry, { repository, tag }: ImageReference, image: Image): void {
+export function storeInRegistry(
+  registry: Registry,
+  { repository, tag }: ImageReference,
+  image: Image,
+  isInContainer: boolean,
+): void {
+  const manifest = storedName(digestName(repository, image.digest));
   registry.pushed[storedName(`${repository}:${tag}`)] = image;
-  registry.manifests[storedName(digestName(repository, image.digest))] = image;
+  registry.manifests[manifest] = image;
+  registry.inContainers[manifest] = isInContainer;
 }
+
+/** Returns true if this image can only come from the storage of a registry container. */
+export const isInContainer = (registry: Registry, repository: string, { digest }: Image): boolean =>
+  ownValue(registry.inContainers, storedName(digestName(repository, digest))) === true;
 
 /** The simulation's additions to the registry. */
 export interface Registry {
@@ -62,6 +70,8 @@ export interface Registry {
   pushed: Record<string, Image>;
   /** Everything that was ever pushed, by `name@digest`. */
   manifests: Record<string, Image>;
+  /** By `name@digest`, whether its latest push went into a registry container's files. Any other lasts for ever. */
+  inContainers: Record<string, boolean>;
   /** Names that were tagged locally on some machine. Other machines cannot pull them until they are pushed. */
   own: Record<string, true>;
   /** The only images outside the catalogue that are published. A name without a tag has all tags. Absent: any. */
@@ -77,7 +87,7 @@ export function copiedFailure({ failing }: Registry, spec: TaskSpec): Readonly<R
 }
 
 export function initialRegistry(): Registry {
-  return { pushed: {}, manifests: {}, own: {} };
+  return { pushed: {}, manifests: {}, inContainers: {}, own: {} };
 }
 
 /** Returns the image that a pull of this reference gets, or null. A digest overrides the tag. */

@@ -10,6 +10,7 @@ import type { DataLedger } from './data-ledger.ts';
 import type { ImageLibrary } from './image-library.ts';
 import type { OutsideStorage } from './outside-storage.ts';
 import type { ProcessNetwork } from './program.ts';
+import type { ImageReference } from './registry.ts';
 import type { RegistryUsers } from './registry-access.ts';
 import type { WiringSource } from './wiring.ts';
 
@@ -57,8 +58,10 @@ export interface RuntimeHost {
   registryUsers: RegistryUsers;
   /** Returns true if a registry in the cluster is published at this `host[:port]`. */
   runsRegistry(domain: string): boolean;
-  /** Records a push in the storage of a registry that runs in the cluster. */
-  storePush?(name: string, image: Image): void;
+  /** Records a push in the storage of a registry that runs in the cluster. Returns true if the image depends on that. */
+  storePush?(reference: ImageReference, image: Image): boolean;
+  /** Returns true if a running registry at the repository's address has this image in its storage. */
+  servesImage?(repository: string, digest: string): boolean;
   /** Returns true if the disk is full, so that images and containers cannot be created. */
   isDiskFull?(): boolean;
   /** Reports the result of the operation started with `token`. For an exec, the value is its exit code. */

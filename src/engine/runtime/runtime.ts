@@ -158,7 +158,8 @@ export class Runtime {
       files: (container) => this.filesOf(container, true),
       allocate: (container, bytes, isExec) => this.allocate(container, bytes, isExec),
       architecture: () => host.architecture(),
-      pushed: () => Object.keys(state.registry.pushed),
+      pushed: (container) =>
+        this.images.pushed({ config: container.config, files: this.filesOf(container) }).map(([name]) => name),
       inference: host.inference,
       finishesOn: (container, signal) =>
         !kernel.earlier.includes('briefConnections') &&

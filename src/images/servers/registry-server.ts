@@ -1,5 +1,5 @@
 /**
- * An image registry. It lists the images pushed to any registry named by address, and can ask for a login.
+ * An image registry. It lists its images, and can ask for a login.
  * Source: `distribution: docs/spec/api.md`, `registry/auth/htpasswd/access.go`.
  */
 

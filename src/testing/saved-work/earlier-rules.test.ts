@@ -62,6 +62,17 @@ test('malformed URLs fail as they did in earlier work, and as in curl once it is
   expect((await run(statuses)).trim()).toBe('3 1');
 });
 
+// In this sample of 1.3.0, a registry without a volume is replaced after a push, and three tasks then pull from it.
+test('an image outlived its registry in earlier work, and one that is pushed afterwards does not', async () => {
+  const call = connect();
+  expect(await call({ call: 'open', moment: { file: sample('saved-v2/lasting-registry.json') } })).toMatchObject(EXACT);
+  const run = async (command: string) => (await call({ call: 'run', host: 'node1', command })).result.screen;
+  await run(
+    'docker tag nginx 127.0.0.1:5000/blog; docker push 127.0.0.1:5000/blog; docker service update --force registry',
+  );
+  expect(await run('curl -s node1:5000/v2/_catalog')).toContain('["shop"]');
+});
+
 test('an exec in a missing directory ran in earlier work, and fails once it is continued', async () => {
   const call = connect();
   expect(await call({ call: 'open', moment: { file: sample('saved-v2/missing-directory.json') } })).toMatchObject(

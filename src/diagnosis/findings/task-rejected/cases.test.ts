@@ -3,6 +3,20 @@ import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cas
 
 testSentences([
   {
+    name: 'a registry has lost the image',
+    moves: [
+      docker('service create --name registry -p 5000:5000 registry:2'),
+      docker('pull nginx'),
+      docker('tag nginx 127.0.0.1:5000/shop'),
+      docker('push 127.0.0.1:5000/shop'),
+      docker('service update --force registry'),
+      docker('service create -d --name shop --constraint node.role==worker 127.0.0.1:5000/shop'),
+      'wait 40',
+    ],
+    says: /the registry at 127\.0\.0\.1:5000 is not running, or does not have it.*same volume/s,
+    never: /misspelt/,
+  },
+  {
     name: 'a node has a bridge with the name of the overlay',
     moves: [
       docker('network create edge', 4),

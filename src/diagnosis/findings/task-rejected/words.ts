@@ -1,5 +1,6 @@
 /** The user-facing text for the finding that a task's container cannot start. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
+import { CLUSTER_REGISTRY } from '../../../docker/image-reference.ts';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { bindAdvice, loginAdvice, platformAdvice } from '../../words/container-remedies.ts';
 import { errorText, shortImageName } from '../../words/docker-terms.ts';
@@ -29,6 +30,18 @@ function nfsCheck(why: string): string {
     : t`Check that the NFS server runs and exports the folder to this node.`;
 }
 
+function notInOwnRegistry(image: string, error: string): Explanation {
+  const address = image.slice(0, image.indexOf('/'));
+  return {
+    cause: t`The node cannot pull its image: the registry at ${address} is not running, or does not have it.`,
+    details: t`Last error: “${error}”.`,
+    remedy: [
+      t`Check the name and the tag with \`docker pull ${image}\`.`,
+      t`Push the image while the registry runs. A new task of the registry starts empty, unless it has the same volume.`,
+    ],
+  };
+}
+
 function rejection(
   service: string,
   { reason, node: host, error: message, image: pinned, similar }: FindingFigures['task-rejected'],
@@ -38,6 +51,7 @@ function rejection(
   const why = error.replace(/^.*: /, '');
   switch (reason) {
     case 'no-image':
+      if (!similar && CLUSTER_REGISTRY.test(image)) return notInOwnRegistry(image, error);
       return {
         cause: similar
           ? t`The node cannot pull ${image}: did you mean ${similar}?`

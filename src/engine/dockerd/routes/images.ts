@@ -9,7 +9,7 @@ import type { Filters } from '../../manager/controlapi/control-request.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import { parsePlatform } from '../../runtime/platforms.ts';
 import { digestName, familiarName, type ImageReference, layersOf, parseReference } from '../../runtime/registry.ts';
-import { DENIAL_TEXT, type Login, readLogin, registryUrl } from '../../runtime/registry-access.ts';
+import { DENIAL_TEXT, type Login, readLogin, refusedText, registryUrl } from '../../runtime/registry-access.ts';
 import { imageInspect, imageSummary, type NamedImage, namedImages } from '../convert/image.ts';
 import { unixSeconds } from '../convert/time.ts';
 import type { Daemon } from '../daemon.ts';
@@ -156,11 +156,13 @@ function reportLayers(daemon: Daemon, call: Call, status: string): void {
     daemon.host.chunk(call.id, { json: { status, progressDetail: {}, id } });
 }
 
-/** Returns Docker Hub's error for a missing repository or tag. A null `reference` could not be parsed. */
+/** Returns the error for a missing registry, repository or tag. A null `reference` could not be parsed. */
 export function absent(daemon: Daemon, reference: ImageReference | null): string {
   if (!reference) return 'invalid reference format';
   const { repository, tag, digest } = reference;
-  if (!daemon.host.runtime.images.hasRepository(repository))
+  const { images } = daemon.host.runtime;
+  if (images.isRegistryDown(reference)) return refusedText(repository);
+  if (!images.hasRepository(repository))
     return `pull access denied for ${repository}, repository does not exist or may require 'docker login': denied: requested access to the resource is denied`;
   const name = digest === null ? `${repository}:${tag}` : digestName(repository, digest);
   return `manifest for ${name} not found: manifest unknown: manifest unknown`;

@@ -1,7 +1,8 @@
 /** Puts a stack's private images (own registry, or login needed) on every host, unless the user chose `missing`. */
 
 import type { ServiceSpec } from '../../../docker/engine-api.ts';
-import { CLUSTER_REGISTRY, parseReference } from '../../../engine/runtime/registry.ts';
+import { CLUSTER_REGISTRY } from '../../../docker/image-reference.ts';
+import { parseReference } from '../../../engine/runtime/registry.ts';
 import { denialOf } from '../../../engine/runtime/registry-access.ts';
 import { isPublished } from '../../../images/catalogue/published.ts';
 import type { Start } from '../../../protocol/start.ts';
