@@ -12,7 +12,7 @@ export interface Repeatable {
   /** The times of its first and its last input. */
   at: Micros;
   until: Micros;
-  /** What it does, such as `power-off node4` or `service update web`, however it was typed or clicked. */
+  /** Such as `power-off node4` or `service update web`, however the action was typed or clicked. */
   effects: readonly string[];
   /** It is a fault that came before the managers had noticed the one before it. */
   overlaps: boolean;

@@ -107,7 +107,7 @@ function predictionFor(chapter: LectureChapter): Prediction {
   };
 }
 
-/** What students often expect. None of it is ever true of Swarm. */
+/** Common misconceptions. None of them is ever true of Swarm. */
 function misconceptionsOf(topic: Topic): string[] {
   switch (topic) {
     case 'swarm':

@@ -107,7 +107,7 @@ async function attempt(start: StepPlayer, goals: readonly Goal[], moves: readonl
   return player;
 }
 
-/** What the commands have decided, in more detail than the goals check it. */
+/** The state that the commands have set, in more detail than the goals check it. */
 function outcomeOf(world: World): unknown {
   const store = storeOf(world);
   const { links = [], machines } = world.snapshot();

@@ -21,7 +21,7 @@ export interface KeptChapter extends LectureChapter {
   prediction: Prediction;
 }
 
-/** What the replay has shown of a chapter. `recap` is the caption's headline and its second line. */
+/** A chapter's result in the replay. `recap` is the caption's headline and its second line. */
 export interface ChapterResult extends Pick<ReplayedChapter, 'commands' | 'tried'> {
   recap: readonly [lead: string, rest: string];
 }

@@ -207,7 +207,7 @@ export interface Container {
     execID: string;
     startedAt: Micros;
     output: string;
-    /** What the check has last met that is not simulated, or that the container lacks. */
+    /** The last command of the check that is not simulated, or that the container lacks. */
     lastGap?: CommandFact | 'no-program';
   };
   /** When its next health check begins. Only the snapshot reads it. */

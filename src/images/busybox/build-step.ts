@@ -29,7 +29,7 @@ const INQUIRES =
 /** Commands that are not simulated, but add no program and no file outside the system's directories. */
 const ONLY_REFRESHES = /^(apk|apt|apt-get)( -\S+)* (update|clean)( -\S+)*$/;
 
-/** What one instruction has done. */
+/** The effects of one instruction. */
 interface Effects {
   words: readonly string[];
   output: StepOutcome['output'][number][];

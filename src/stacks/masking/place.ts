@@ -18,7 +18,7 @@ import type { SharedItem } from '../../protocol/import.ts';
 export type PlaceKind =
   'secret' | 'value' | 'line' | 'text' | 'code' | 'syntax' | 'log' | 'output' | 'echo' | 'name' | 'file';
 
-/** What the user knows a value by. */
+/** The name by which the user knows a value. */
 export interface Holder {
   kind: SharedItem['kind'];
   name: string;

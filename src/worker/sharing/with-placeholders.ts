@@ -13,7 +13,7 @@ const ONLY_PLACEHOLDERS = /^((-----[A-Z ]+-----|placeholder(\d*|-password))\s*)+
 export const contentsOf = (work: SavedWork): FileContents =>
   isImported(work.start) ? fileContents(work.start, materialOf(work)) : { replacements: new Map(), passwords: [] };
 
-/** What the import has made up is no private value. */
+/** Values that the import has made up are not private. */
 export function optionsFor({ imported }: Start, published: unknown, { passwords }: FileContents): Options {
   const madeUp = imported?.assumptions.filter(
     ({ id, kind }) => (kind === 'variable' || kind === 'external') && imported.request.choices?.[id] === undefined,

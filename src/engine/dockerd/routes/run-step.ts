@@ -28,7 +28,7 @@ export interface RunResult {
   /** The image's files after the step. */
   readonly files: Image['files'];
   readonly isExact: boolean;
-  /** What the step prints, with a note on what it assumes. */
+  /** The step's output, with a note on any assumption. */
   readonly output: string;
   /** The error that ends the build. */
   readonly error?: string;

@@ -73,7 +73,7 @@ export const useKeep = create<KeepState>()(() => EMPTY);
 
 const { getState: get, setState: set } = useKeep;
 
-/** What is being kept. `isWanted` is true once the teacher has edited or used this lesson. */
+/** The lecture that is being kept. `isWanted` is true once the teacher has edited or used this lesson. */
 let kept: { session: number; title: string; lesson: StoredLesson; isWanted: boolean; recapOf: RecapOf };
 /** The text field of the last edit. Its keystrokes are one edit. */
 let lastField: string | undefined;

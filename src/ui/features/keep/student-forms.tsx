@@ -15,7 +15,7 @@ const ROW = 'flex items-center gap-2';
 
 interface PredictionProps {
   chapter: DraftChapter;
-  /** What happened. */
+  /** The right answer, as the replay has shown it. */
   right: string;
   /** `field` names the text that was typed into. */
   onChange(prediction: Prediction, field?: string): void;

@@ -1,4 +1,4 @@
-/** What each way of handing out a lesson is given. */
+/** The props of each dialog that hands out a lesson. */
 import type { ReactNode } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import type { Chapters } from '../../state/scene-frame.ts';
