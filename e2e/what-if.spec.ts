@@ -128,6 +128,15 @@ test('four measures fit a small window, and a removed service cannot be made the
   for (const measure of await screen.getByRole('region').all()) await expect(measure).toBeInViewport({ ratio: 1 });
 });
 
+test('the chart fills a large window @long', async ({ swarm, page }) => {
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await askAboutLostWorker(swarm);
+  await expect(answerOf(page)).toContainText('sooner', ANSWER);
+  const area = (await screenOf(page).locator('[data-chart]').boundingBox())!;
+  const last = (await screenOf(page).getByRole('region').last().boundingBox())!;
+  expect(area.y + area.height - last.y - last.height).toBeLessThan(area.height / 10);
+});
+
 test('the table of managers is run, and a cell can be watched @long', async ({ page }) => {
   await page.goto('./?what-if=quorum&paused');
   await expect(answerOf(page)).toContainText('An even number of managers survives no more', ANSWER);

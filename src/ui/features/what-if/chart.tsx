@@ -25,7 +25,7 @@ interface Props {
 const FRAME = 44;
 const TITLE = 22;
 const MAX_SQUEEZE = 2;
-const ROW = { least: 22, most: 64 };
+const ROW = { least: 22, most: 96 };
 /** From this width, measures that do not fit below each other stand in pairs. */
 const PAIR_WIDTH = 1100;
 const COLUMNS =
@@ -47,7 +47,7 @@ export function Chart(props: Props): JSX.Element {
     <div
       ref={area}
       data-chart
-      className={`min-h-0 flex-1 overflow-x-hidden overflow-y-auto px-6 py-2 phone:flex-none phone:gap-3 phone:px-3 ${isPaired ? 'grid grid-cols-2 items-end gap-x-10 [align-content:safe_space-evenly]' : 'flex flex-col [justify-content:safe_space-evenly]'}`}
+      className={`min-h-0 flex-1 overflow-x-hidden overflow-y-auto px-6 py-2 phone:flex-none phone:gap-3 phone:px-3 ${isPaired ? 'grid grid-cols-2 items-end gap-x-10 content-evenly' : 'flex flex-col justify-evenly'}`}
     >
       {charted.map((measure, index) => (
         <MeasureChart
@@ -75,7 +75,7 @@ function MeasureChart(props: Props & { measure: Measure; rowHeight: number; isFi
   const samples = answer.variants.map(({ runs }) => sampleOf(runs, measure));
   const finite = samples.flat().filter(Number.isFinite);
   const hasNever = finite.length < samples.flat().length;
-  const diameter = width < 500 || rowHeight < 30 ? 6 : rowHeight < 48 ? 7 : 9;
+  const diameter = width < 500 || rowHeight < 30 ? 6 : rowHeight < 48 ? 7 : rowHeight < 72 ? 9 : 12;
   const neverAt = width - NEVER_COLUMNS * diameter;
   const tickCount = Math.max(2, Math.min(6, Math.floor(width / 90)));
   // The times share an axis, unless that would squeeze this one into a corner.

@@ -373,7 +373,7 @@ function ChangeLines({ lines, isSimulatorOnly }: { lines: readonly string[]; isS
             tabIndex={0}
             role="group"
             aria-label={t`Commands`}
-            className="max-h-14 overflow-auto px-3 py-2.5"
+            className="max-h-20 overflow-auto px-3 py-2.5"
           >
             <pre translate="no" className="font-mono text-body wrap-anywhere whitespace-pre-wrap">
               {lines.join('\n')}
