@@ -10,6 +10,7 @@ import { BadLesson, LessonMistake } from '../format/markdown/mistake.ts';
 import { lineCount } from '../format/markdown/read-blocks.ts';
 import { FRONT_MATTER } from '../format/markdown/read-markdown.ts';
 import { readYaml } from '../format/markdown/read-yaml.ts';
+import { backquotesAround } from '../format/markdown/write-markdown.ts';
 import {
   type Assignment,
   type CourseSource,
@@ -121,8 +122,7 @@ export function writeAssignment({
   });
   const blocks = items.flatMap(({ id: lesson, source }) => {
     if (source === undefined) return [];
-    const longest = (source.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 3);
-    const fence = '`'.repeat(longest + 1);
+    const fence = backquotesAround(source, 4);
     return [`\n${fence}lesson id=${lesson}\n${source.replace(/\n$/, '')}\n${fence}\n`];
   });
   return `---\n${settings}---\n${blocks.join('')}`;

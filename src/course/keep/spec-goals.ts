@@ -7,6 +7,7 @@ import type { World } from '../../sandbox/simulation/world.ts';
 import { managerOf } from '../../stacks/failure-test/standing.ts';
 import type { Check } from '../format/check.ts';
 import type { Goal } from '../format/lesson.ts';
+import { codeSpan } from '../format/markdown/write-markdown.ts';
 import { COMMAND, type Option, optionsOf, settingOf, uncheckedOf } from './service-options.ts';
 
 export interface Store {
@@ -62,7 +63,7 @@ function allOf(checks: readonly Check[]): Check {
  */
 function optionGoals(service: string, options: readonly Option[], say: (flags: string) => string): SpecGoals {
   const goalOf = (some: readonly Option[]): Goal => ({
-    say: say(some.map(({ text }) => text).join(' ')),
+    say: say(codeSpan(some.map(({ text }) => text).join(' '))),
     check: allOf(some.map(({ check }) => check)),
   });
   const fits = (some: readonly Option[]): boolean => {

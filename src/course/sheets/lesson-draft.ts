@@ -8,7 +8,7 @@ import { MAX_STEPS } from '../format/lesson-schema.ts';
 import { DEEP_NESTING, MAX_LINE, MAX_PROSE } from '../format/markdown/check-support.ts';
 import { lineCount } from '../format/markdown/read-blocks.ts';
 import { MAX_BODY, MAX_LINES } from '../format/markdown/read-markdown.ts';
-import { paragraph } from '../format/markdown/write-markdown.ts';
+import { backquotesAround, paragraph } from '../format/markdown/write-markdown.ts';
 import { isMove } from '../format/move.ts';
 import { splitCommands } from './commands.ts';
 import { shellQuote } from './container-shells.ts';
@@ -176,6 +176,6 @@ const asTextBlock = (text: string): string[] => [
 ];
 
 function fenced(info: string, text: string): string {
-  const fence = '`'.repeat((text.match(/`+/g) ?? []).reduce((most: number, run) => Math.max(most, run.length + 1), 3));
+  const fence = backquotesAround(text, 3);
   return `${fence}${info}\n${text}\n${fence}`;
 }

@@ -1,6 +1,7 @@
 // @module-tag slow
 /** An exercise asks for each setting that the teacher has typed, or says that it does not. It also has hints. */
 import { beforeAll, expect, test, vi } from 'vitest';
+import { readInline } from '../../course/format/markdown/read-inline.ts';
 import { parseMove } from '../../course/format/move.ts';
 import { challengeOf } from '../../course/grading/challenge.ts';
 import { Student } from '../classroom/student.ts';
@@ -39,8 +40,8 @@ const goalsAt = (index: number): string[] => triedAt(index).goals.map(({ say }) 
 
 test('each setting has a goal, or is listed as unchecked', () => {
   expect(kept.replay.chapters.map(({ tried }) => tried!.fault)).toEqual([null, null, null, null, null]);
-  expect(goalsAt(0)).toContain('cache runs the command redis-server --requirepass placeholder1');
-  expect(goalsAt(1)).toContain('back has --attachable');
+  expect(goalsAt(0)).toContain('cache runs the command `redis-server --requirepass placeholder1`');
+  expect(goalsAt(1)).toContain('back has `--attachable`');
   for (const part of [
     '--publish published=53,target=53,protocol=udp,mode=host',
     '--mount source=pages,target=/pages,readonly',
@@ -55,7 +56,7 @@ test('each setting has a goal, or is listed as unchecked', () => {
     '--log-driver local',
     '--no-healthcheck',
     '--entrypoint sleep',
-    'web runs the command 1000',
+    'web runs the command `1000`',
   ])
     expect(goalsAt(3).join('\n')).toContain(part);
   expect(kept.replay.chapters.map(({ tried }) => tried!.unchecked)).toEqual([
@@ -100,6 +101,18 @@ test('a health check is asked for with a command that can be copied, and a scrip
     'docker service create -d --name a --health-cmd true --health-interval 1s alpine /bin/sh -c "date;sleep  999"';
   await (await student.play([parseMove(`node1: ${own}`)])).wait(20);
   expect(await student.replay(await student.record())).toMatchObject({ isSolved: true });
+});
+
+test('a goal shows a command as it was typed, whatever Markdown would make of it', async () => {
+  const teacher = await Teacher.at('1+1');
+  const script = 'echo *a* __b__ `date` [c](d); sleep 999';
+  await teacher.type(`docker service create -d --name a alpine sh -c '${script}'`, 20);
+  const { lesson } = await teacher.keep((draft) => ({
+    ...draft,
+    chapters: [{ ...draft.chapters[0], form: 'exercise' }],
+  }));
+  const shown = lesson.steps[0]!.goals!.flatMap(({ say }) => readInline(say));
+  expect(shown).toContainEqual({ kind: 'code', text: `sh -c '${script}'` });
 });
 
 test('hints name the commands and then their flags, but no values', () => {

@@ -50,8 +50,8 @@ describe('a lecture with three exercises and a question', () => {
       'vote uses the image bretfisher/examplevotingapp_vote:latest',
       'Running redis tasks: 1',
       'redis uses the image redis:3.2',
-      'vote has --publish 80:80 --network front',
-      'redis has --network front --constraint node.role==worker',
+      'vote has `--publish 80:80 --network front`',
+      'redis has `--network front --constraint node.role==worker`',
     ]);
   });
 

@@ -90,11 +90,21 @@ function question(predict: Prediction): object {
 /** Writes a paragraph. Its text is literal, so everything that Markdown would interpret is escaped. */
 export function paragraph(text: Text): string {
   const inlines = text.map(({ kind, text }) =>
-    kind === 'code' ? `\`${text}\`` : text.replace(/[\\`*_[\]<~]/g, '\\$&'),
+    kind === 'code' ? codeSpan(text) : text.replace(/[\\`*_[\]<~]/g, '\\$&'),
   );
   return oneLine(inlines.join(''))
     .replace(/^[#>+-]/, '\\$&')
     .replace(/^(\d+)([.)])/, '$1\\$2');
+}
+
+/** Returns at least so many backquotes, and more than the text has in a row. */
+export function backquotesAround(text: string, least: number): string {
+  return '`'.repeat((text.match(/`+/g) ?? []).reduce((most: number, run) => Math.max(most, run.length + 1), least));
+}
+
+export function codeSpan(text: string): string {
+  const marks = backquotesAround(text, 1);
+  return marks.length > 1 ? `${marks} ${text} ${marks}` : marks + text + marks;
 }
 
 /** Serialises a value as YAML, with each check and each list of words on one line. */

@@ -92,7 +92,9 @@ export function GoalList({ tried }: { tried: TriedGoals | undefined }): JSX.Elem
         {tried?.goals.map(({ say }) => (
           <li key={say} className="flex items-baseline gap-2 wrap-anywhere">
             <Circle size={12} aria-hidden="true" className="flex-none text-t3" />
-            {say}
+            <span>
+              <InlineText text={say} />
+            </span>
           </li>
         ))}
         {hints.map(({ say }) => (
