@@ -28,7 +28,7 @@ async function printed(swarm: SwarmPage, command: string): Promise<string> {
   return (await swarm.run('node1', command)).screen;
 }
 
-test('nano writes a stack file that is then deployed, and marks errors at their lines @medium', async ({ swarm }) => {
+test('nano writes a stack file that is then deployed, and marks errors at their lines', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');

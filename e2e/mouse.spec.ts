@@ -28,9 +28,7 @@ async function centreOf(element: Locator): Promise<Point> {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-test('two services on an overlay, a broken version, a rollback and a partition, by mouse alone @medium', async ({
-  swarm,
-}) => {
+test('two services on an overlay, a broken version, a rollback and a partition, by mouse alone', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await add(page, 'Network');

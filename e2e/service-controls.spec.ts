@@ -36,9 +36,7 @@ test('buttons work in quick succession, while paused, and keep a half-typed line
   await expect(swarm.hostButton).toContainText('node4');
 });
 
-test('a dead node shows in the replica count and in failed requests until the swarm recovers @medium', async ({
-  swarm,
-}) => {
+test('a dead node shows in the replica count and in failed requests until the swarm recovers', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.advance(5);

@@ -5,7 +5,7 @@ import { test } from './support/swarm-page.ts';
 
 const run = (page: Page, command: string) => page.evaluate((line) => window.swarmscope.run('node1', line), command);
 
-test('any node serves the page, the request can be followed, and it is refused without the service @medium', async ({
+test('any node serves the page, the request can be followed, and it is refused without the service', async ({
   swarm,
 }) => {
   await swarm.open();

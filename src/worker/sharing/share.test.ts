@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A link or file restores the same state on another machine, and invalid ones are rejected with a clear message. */
 
 import { describe, expect, test } from 'vitest';
