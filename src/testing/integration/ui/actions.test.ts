@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** The list of actions that the time bar and History share, with the durations of their steps. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

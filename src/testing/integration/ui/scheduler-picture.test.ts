@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Tests the picture of the Scheduler view after real commands and faults. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
