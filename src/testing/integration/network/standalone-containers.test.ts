@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Tests standalone containers on host bridges and, through attachment tasks, on overlay networks. */
 
 import { describe, expect, test } from 'vitest';

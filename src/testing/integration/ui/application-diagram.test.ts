@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Tests the Application view's arrows and texts against real runs of the engine. */
 
 import { describe, expect, test } from 'vitest';

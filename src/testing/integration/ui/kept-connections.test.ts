@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 // The Browser tab and the buttons that follow a request, against a real session. docs/real-docker.md has the measurements.
 import { beforeEach, describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** The Overview at moments of the real engine: what it says by position and size, and that every needed label finds a place. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
