@@ -246,7 +246,7 @@ for (const order of ['instead of', 'after'])
     const other = await student(browser, link);
     const column = new LessonColumn(other);
     await column.button('Next').click();
-    await expect(column.step).toContainText(order);
+    await expect(column.region).toContainText(`had been run ${order} `);
     await expect(column.region.getByText('Setting up the cluster')).toBeHidden({ timeout: 60_000 });
     await expect(column.region).toContainText(commands);
     await column.answer([0]);
