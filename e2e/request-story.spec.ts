@@ -10,7 +10,7 @@ const press = (swarm, name) => swarm.page.getByRole('button', { name, exact: tru
 const packet = (swarm) => swarm.stage.locator('[data-followed-packet]');
 const chapter = (swarm) => swarm.timeBar.locator('[aria-current=step]');
 
-test('a typed vote is stepped, dragged, shown in three views and linked, and changes nothing @medium', async ({
+test('a typed vote is stepped, dragged, shown in three views and linked, and changes nothing', async ({
   swarm,
   page,
   context,

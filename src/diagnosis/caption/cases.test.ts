@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { docker, joinSwarm, testSentences } from '../../testing/fixtures/ui/sentence-cases.ts';
 
 const NODE_REPLACED = ['!power-off node5', 'wait 90'];

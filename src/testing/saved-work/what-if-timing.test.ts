@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Typed commands before, instead of and after the action. */
 import { expect, test } from 'vitest';
 import type { Run, Timing } from '../../protocol/what-if.ts';

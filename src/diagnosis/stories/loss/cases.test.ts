@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { expect } from 'vitest';
 import { docker, join, STRAY_SWARM, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 

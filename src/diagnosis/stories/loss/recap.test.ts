@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { CaptionReader } from '../../../testing/fixtures/ui/caption-reader.ts';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { docker, join, joinSwarm, STRAY_SWARM, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 testSentences([

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { describeSource, exportBlocks, switchCommand } from '../../../stacks/report/inferred-calls.ts';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';

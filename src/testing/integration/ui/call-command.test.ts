@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** The commands of a task's Call form, run in a paused session. */
 import { beforeAll, expect, test } from 'vitest';
 import { callCommand } from '../../../ui/features/forms/call-command.ts';

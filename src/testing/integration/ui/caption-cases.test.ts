@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Plays beginners' slips and reported troubles, and reads the caption after each. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

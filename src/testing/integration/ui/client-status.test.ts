@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';

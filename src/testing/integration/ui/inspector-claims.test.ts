@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** The inspector's heading, rows and buttons claim no more than is true, also under several faults. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Every view, the slots and the inspector show the same condition of a task, and the same status of a node. */
 import { describe, expect, test } from 'vitest';
 import type { ObjectRef } from '../../../protocol/events.ts';
