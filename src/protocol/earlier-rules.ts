@@ -5,7 +5,7 @@
 import type { Start } from './start.ts';
 
 /** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
-export const ENGINE_VERSION = 16;
+export const ENGINE_VERSION = 17;
 
 /** Each earlier rule, with the first version that no longer had it. Saved work holds these names. */
 const ENDED_IN = {
@@ -49,6 +49,12 @@ const ENDED_IN = {
   countsOnFailure: 15,
   /** An image that was pushed to a registry container outlived its files, and could be pulled while it was down. */
   lastingRegistries: 16,
+  /**
+   * A user's Node.js code ran as a stand-in or an Express page, a built blog as the published one, and SQL as a small
+   * subset. A stand-in listened on every port, and never called its own container. A build ran every stage, with one
+   * set of variables, and copied missing files from a stage. Every host reached a registry by its port alone.
+   */
+  standInCode: 17,
 } as const;
 
 /** The background clients' timeout under `impatientClients`. */
