@@ -1,0 +1,179 @@
+/**
+ * The contract between the host, which is a container's process in the engine, and the guest, which is the script that
+ * makes QuickJS look like Node.js. The guest reaches nothing but these calls. Both directions are synchronous.
+ *
+ * The guest's script runs once, before any container exists, and that memory is the start of every process. So while it
+ * loads, it makes no call and reads no clock. It takes `globalThis.native`, and sets `globalThis.guest`. The host then
+ * deletes both. `Date` (in UTC) and `Math.random` already follow the engine.
+ */
+
+import type { CallAnswer, CallEnd, CallFailure, CallRequest } from '../../protocol/network-call.ts';
+
+/** `globalThis.native`. */
+export interface Native {
+  /** Makes one of the `HostCalls`. `args` is a JSON array, and the result is JSON too, unless it is undefined. */
+  call(name: keyof HostCalls, args: string): string | undefined;
+  /** Runs a script and returns its last value. Stack traces and syntax errors name `file`. */
+  evaluate(source: string, file: string): unknown;
+  /** Runs an ES module, and returns a promise of its namespace. Imports go through `resolveModule` and `loadModule`. */
+  evaluateModule(source: string, file: string): Promise<unknown>;
+  /** Runs promise jobs until none is left, or one throws. Nothing else runs them, so the guest owns the event loop. */
+  runJobs(): void;
+  /** Inspects a promise without handling it. */
+  promiseState(promise: Promise<unknown>): 'pending' | 'fulfilled' | 'rejected';
+  promiseResult(promise: Promise<unknown>): unknown;
+}
+
+/** `globalThis.guest`. These are called without `this`. */
+export interface Guest {
+  /** Handles a `GuestEvent`, given as JSON, with all ticks and jobs that follow. An escaping error counts as our fault. */
+  deliver(event: string): void;
+  /** Returns the name of the module that `importer` means. What it throws reaches the importer. */
+  resolveModule(importer: string, specifier: string): string;
+  /** Returns the source of an ES module. It is asked once for each name. */
+  loadModule(name: string): string;
+  /** Called when a promise is rejected without a handler, and again with `isHandled` if it gets one. */
+  rejected(promise: Promise<unknown>, reason: unknown, isHandled: boolean): void;
+}
+
+export type FileError = 'ENOENT' | 'EACCES' | 'EISDIR' | 'ENOTDIR' | 'EEXIST' | 'EROFS' | 'EBUSY' | 'ENOSPC';
+
+export type FileResult<Value> = { value: Value; error?: undefined } | { error: FileError };
+
+export interface FileStatus {
+  isFolder: boolean;
+  /** In bytes. */
+  size: number;
+  /** The permission bits. */
+  mode: number;
+  uid: number;
+  gid: number;
+  /** Milliseconds since the Unix epoch. */
+  modifiedMs: number;
+  isWritable: boolean;
+  /** The path without symbolic links. */
+  realPath: string;
+}
+
+/** `protocol` is `text` for databases: `body` then holds the whole message, and the other fields are empty. */
+export type Message = Pick<CallRequest, 'protocol' | 'method' | 'path' | 'host' | 'headers' | 'body'>;
+
+/** `status` is 0 in a text protocol. Several values of one header are separated by a newline. */
+export type Reply = Pick<CallAnswer, 'status' | 'headers' | 'body'>;
+
+export interface ConnectSettings {
+  /** Keeps the connection after the answer, for `send` and for what the server pushes. */
+  hold?: boolean;
+  /** For the first exchange. The default is one minute. */
+  timeoutMs?: number;
+  /** Speaks TLS. */
+  tls?: boolean;
+}
+
+/** What the guest can ask of its container. Files and bodies are text. Paths are absolute. */
+export interface HostCalls {
+  write(stream: 'stdout' | 'stderr', text: string): void;
+  /** Ends the process and does not return. The guest also calls it when its event loop has nothing left to wait for. */
+  exit(code: number): void;
+  /** Notes in the log that we lack something, such as `fs.watch`, and that it is not the user's error. Once for each. */
+  gap(what: string): void;
+  /** Says whether the program has a listener for a signal, such as `SIGTERM`, or for `stdin`. The host does the rest. */
+  listens(name: string, isListening: boolean): void;
+  /** Delivers `wake` after this time, at least 1 ms. It cannot be cancelled, so ask only for the earliest timer. */
+  wakeIn(delayMs: number): void;
+  /** As `Date.now()`, with fractions. It advances during a long computation, so a busy wait ends. */
+  now(): number;
+  /** Returns that many bytes from the engine's chance, in hexadecimal. */
+  randomBytes(count: number): string;
+  /** Returns the bytes that the JavaScript heap uses, and the container's limit or else the host's memory. */
+  memory(): { used: number; total: number };
+  /** Without the loopback. Addresses have a mask length. */
+  interfaces(): { name: string; address: string; mac: string }[];
+
+  readFile(path: string): FileResult<string>;
+  writeFile(path: string, text: string, append: boolean): FileResult<null>;
+  stat(path: string): FileResult<FileStatus>;
+  list(path: string): FileResult<string[]>;
+  makeFolder(path: string, recursive: boolean): FileResult<null>;
+  remove(path: string, recursive: boolean): FileResult<null>;
+  /** Returns the version range of a package that is installed for the code in this folder, such as `^5.1.0`, or null. */
+  installed(name: string, folder: string): string | null;
+
+  /** Returns false if the port is in use. */
+  listen(port: number, isLoopback: boolean): boolean;
+  unlisten(port: number): void;
+  /** Answers a `request`, once. */
+  respond(connection: number, reply: Reply): void;
+  /** Sends more after `respond`, if the request has `hold`. */
+  push(connection: number, body: string): void;
+  /** Drops the connection of a `request`. */
+  hangUp(connection: number): void;
+
+  /**
+   * Opens a connection to a name or an address and sends the first message. The guest chooses an `id` that it has not
+   * used before. One `answer` or `failure` follows.
+   */
+  connect(id: number, host: string, port: number, message: Message, settings: ConnectSettings): void;
+  /**
+   * Sends a further message on a held connection, at any time. Messages wait for their turn, and each gets its `answer`
+   * in order. After `failure` or `closed`, the connection is gone, and nothing more comes for it.
+   */
+  send(id: number, message: Message): void;
+  /** Ends or aborts a connection. Nothing more comes for it. */
+  close(id: number): void;
+  /** Resolves a name. One `resolved` follows. */
+  lookUp(id: number, name: string): void;
+}
+
+/** The first event of a process. */
+export interface Start {
+  kind: 'start';
+  /** A file as typed but absolute, which may lack its extension or be a folder. Or the source of `-e` or `-p`. */
+  main: { file: string } | { source: string; prints: boolean };
+  /** The words after the file or the source. */
+  args: string[];
+  /** Node's own options, each as one word, such as `--env-file=.env`, `--require=dotenv/config`, `--input-type=module`. */
+  options: string[];
+  env: Record<string, string>;
+  cwd: string;
+  hostname: string;
+  pid: number;
+  user: { name: string; uid: number; gid: number };
+  /** As `process.version`, from the image's tag. */
+  version: string;
+  /** As `process.arch`. */
+  arch: string;
+  isTty: boolean;
+}
+
+export type GuestEvent =
+  | Start
+  | { kind: 'wake' }
+  /** `name` is such as `SIGTERM`. It comes only while `listens` names it. */
+  | { kind: 'signal'; name: string }
+  /** Null is the end of stdin. It comes only while `listens` names `stdin`. */
+  | { kind: 'input'; text: string | null }
+  | { kind: 'request'; connection: number; port: number; peer: CallEnd; message: Message; hold: boolean }
+  /** The client of a `request` has left. */
+  | { kind: 'hung-up'; connection: number }
+  | { kind: 'answer'; id: number; reply: Reply; remote: CallEnd }
+  /** `remote` is null if the name was not resolved. */
+  | { kind: 'failure'; id: number; reason: CallFailure; remote: CallEnd | null }
+  /** The server has pushed data on a held connection. */
+  | { kind: 'chunk'; id: number; body: string }
+  /** The server has closed a held connection. */
+  | { kind: 'closed'; id: number }
+  /** No address means that the name was not found. `isTemporary` is `EAI_AGAIN`. */
+  | { kind: 'resolved'; id: number; addresses: readonly string[]; isTemporary: boolean };
+
+/** The packages that the guest provides. An image that needs another one stays a stand-in. */
+export const PACKAGES: readonly string[] = [
+  'cors',
+  'dotenv',
+  'escape-html',
+  'express',
+  'ioredis',
+  'mysql2',
+  'pg',
+  'redis',
+];
