@@ -13,6 +13,7 @@ test.each([
   'saved-c6beac1b/2-rush-hour.json',
   'saved-565d00de/2-typed-lecture.json',
   'saved-2.0.0/2-typed-lines.json',
+  'saved-80abd5eb/2-registry.json',
 ])('%s opens at the state that was saved', async (name) => {
   const sample = savedSamples.find(({ fixture }) => fixture === name);
   expect(await openSample(sample)).toEqual(expectedFacts(sample));

@@ -19,6 +19,7 @@ const FOLDERS = [
   'saved-c6beac1b',
   'saved-565d00de',
   'saved-2.0.0',
+  'saved-80abd5eb',
 ];
 
 /** The state of the cluster as a user sees it. */
