@@ -5,6 +5,7 @@
 
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, Server } from 'node:http';
+import { createServer as createHttpsServer } from 'node:https';
 import { join, normalize } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { createAdaptorServer, type HttpBindings } from '@hono/node-server';
@@ -47,6 +48,9 @@ export interface PageSource {
   attach(post: (message: WorkerMessage) => void): PageConnection;
 }
 
+/** A certificate with its private key, in PEM. */
+export type KeyPair = Readonly<Record<'cert' | 'key', string>>;
+
 export interface PageServerOptions {
   session: PageSource;
   access: AccessControl;
@@ -57,14 +61,19 @@ export interface PageServerOptions {
    * there is none, and absent if the command has no option for it.
    */
   basePath?: string | undefined;
+  /** With this, the server speaks only HTTPS. */
+  https?: KeyPair | undefined;
 }
 
 type Environment = { Bindings: HttpBindings };
 
 /** Creates the page's server. It is not listening yet. */
 export function createPageServer(options: PageServerOptions): Server {
-  const { session, access, basePath = '' } = options;
-  const server = createAdaptorServer({ fetch: createApp(options).fetch }) as Server;
+  const { session, access, basePath = '', https } = options;
+  const server = createAdaptorServer({
+    fetch: createApp(options).fetch,
+    ...(https && { createServer: createHttpsServer, serverOptions: https }),
+  }) as Server;
   const sockets = new WebSocketServer({ noServer: true, maxPayload: 16 * 1024 * 1024 });
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     // After an upgrade request Node.js no longer handles the errors of a socket, such as a reset.
@@ -99,7 +108,7 @@ function sameAddress({ req }: Context, suffix = ''): string {
   return `./${pathname.split('/').at(-1)}${suffix}${search}`;
 }
 
-function createApp({ access, dist, basePath: configured }: PageServerOptions): Hono<Environment> {
+function createApp({ access, dist, basePath: configured, https }: PageServerOptions): Hono<Environment> {
   const basePath = configured ?? '';
   const app = new Hono<Environment>({ getPath: (request) => withoutPrefix(getPath(request), basePath) });
   const logged = new Set<string>();
@@ -114,7 +123,7 @@ function createApp({ access, dist, basePath: configured }: PageServerOptions): H
   /** Sets the cookie if the token is right. */
   const signIn = (context: Context<Environment>, token: string): boolean => {
     if (!access.isToken(token)) return false;
-    const secure = schemeOf(context.env.incoming.headers) === 'https';
+    const secure = https !== undefined || schemeOf(context.env.incoming.headers) === 'https';
     setCookie(context, TOKEN_COOKIE, token, { path: basePath || '/', httpOnly: true, secure, sameSite: 'Strict' });
     return true;
   };

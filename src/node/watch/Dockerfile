@@ -19,8 +19,9 @@ COPY LICENSE ./
 COPY --from=build /swarmscope/dist dist
 COPY --from=build /swarmscope/dist-command dist-command
 EXPOSE 8080
+# The page is on HTTP or on HTTPS, with a certificate for other names than loopback.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=60s \
-  CMD ["node", "-e", "fetch('http://127.0.0.1:8080/healthz').then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
+  CMD ["env", "NODE_TLS_REJECT_UNAUTHORIZED=0", "node", "--no-warnings", "-e", "Promise.any(['http', 'https'].map((scheme) => fetch(scheme + '://127.0.0.1:8080/healthz'))).then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
 # A secret named swarmscope-token is the token, unless a flag or a variable gives another.
 ENTRYPOINT ["sh", "-c", "\
 secret=/run/secrets/swarmscope-token; \

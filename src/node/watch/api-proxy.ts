@@ -38,12 +38,14 @@ export interface ApiProxyOptions {
   daemon: DaemonClient;
   /** Asks the user to confirm a change. Null if writing is disabled. */
   confirm: ((change: ApiRequest) => Promise<boolean>) | null;
+  /** Requests for logs are refused. */
+  withholdsLogs?: boolean | undefined;
   /** Returns the names in the swarm, which one object may mention without defining them. */
   names?(): Iterable<string>;
 }
 
 /** Creates the API client for a shell's commands or a panel's request. */
-export function createApiProxy({ daemon, confirm, names = () => [] }: ApiProxyOptions): ApiClient {
+export function createApiProxy({ daemon, confirm, withholdsLogs, names = () => [] }: ApiProxyOptions): ApiClient {
   const request = async (asked: ApiRequest): Promise<ApiResponse> => {
     const verdict = classifyRequest(asked);
     if (verdict === 'refused') return errorResponse(403, `not through this page: ${asked.method} ${asked.path}`);
@@ -67,10 +69,7 @@ export function createApiProxy({ daemon, confirm, names = () => [] }: ApiProxyOp
   return {
     request,
     stream(asked, onChunk) {
-      const refused =
-        classifyRequest(asked) === 'read' && STREAMED.test(asked.path)
-          ? null
-          : errorResponse(403, `not through this page: ${asked.method} ${asked.path}`);
+      const refused = streamRefusal(asked, withholdsLogs);
       if (refused)
         return { response: Promise.resolve(refused), done: Promise.resolve(), cancel: nothing, send: nothing };
       let isCancelled = false;
@@ -95,6 +94,17 @@ export function createApiProxy({ daemon, confirm, names = () => [] }: ApiProxyOp
       };
     },
   };
+}
+
+function streamRefusal(asked: ApiRequest, withholdsLogs = false): ApiResponse | null {
+  if (classifyRequest(asked) !== 'read' || !STREAMED.test(asked.path))
+    return errorResponse(403, `not through this page: ${asked.method} ${asked.path}`);
+  return withholdsLogs && asked.path !== '/events'
+    ? errorResponse(
+        403,
+        'this page gets no logs, because they can hold passwords (it was started without --allow-logs)',
+      )
+    : null;
 }
 
 const nothing = (): void => undefined;

@@ -2,7 +2,8 @@
 import { isIP } from 'node:net';
 import { isLoopbackName } from '../serve/access-control.ts';
 import type { Listening } from '../serve/page-link.ts';
-import { readSetting } from './certificates.ts';
+import type { KeyPair } from '../serve/page-server.ts';
+import { loadPageCertificate, readSetting } from './certificates.ts';
 import type { Manager } from './daemon-client.ts';
 import { ConnectionSettingError } from './endpoint.ts';
 import { resolveManagers, type Surroundings } from './resolve-managers.ts';
@@ -16,7 +17,15 @@ export interface WatchArguments extends Listening {
   /** The page's prefix, such as `/swarm`. Empty if there is none. */
   basePath: string;
   allowWrite: boolean;
+  /** The operator has asked for logs. See `sendsLogs`. */
+  allowLogs?: boolean;
+  /** The page's certificate. Without one, it is served over plain HTTP. */
+  https?: KeyPair | undefined;
 }
+
+/** A log can hold anything, so other people get it only on request. A token is a sign of them. */
+export const sendsLogs = ({ token, allowLogs = false }: Pick<WatchArguments, 'token' | 'allowLogs'>): boolean =>
+  allowLogs || token === null;
 
 export type ReadArguments = { ok: true; options: WatchArguments } | { ok: false; message: string };
 
@@ -31,9 +40,13 @@ export const USAGE = `usage: swarmscope watch [--docker ADDRESS]... [--tls FOLDE
                   TLS with the docker client's flags
   --port P        the page is at this port (default 8080)
   --allow-write   commands in the page may change the swarm; each asks first
+  --allow-logs    pages get logs although a token is asked; a log can hold passwords
   --host H        listen on this address instead of loopback; a token is then asked
   --token T       the token (SWARMSCOPE_TOKEN); made up and printed when missing
   --token-file F  reads the token from a file, such as a Docker secret (SWARMSCOPE_TOKEN_FILE)
+  --https-cert F, --https-key F
+                  serves the page over HTTPS, with this certificate and its key in PEM
+                  (SWARMSCOPE_HTTPS_CERT_FILE, SWARMSCOPE_HTTPS_KEY_FILE)
   --origin O      the address of a proxy in front, such as https://ops.example.com; a token is
                   then asked; repeat it for several (SWARMSCOPE_ORIGIN, with commas)
   --base-path P   the page's path at the proxy, such as /swarm (SWARMSCOPE_BASE_PATH)
@@ -46,9 +59,9 @@ In a checkout: npm run watch "--" [OPTION...]`;
 
 const OPTIONS_WITH_VALUE = [
   ...['docker', 'context', 'config', 'tls', 'tlscacert', 'tlscert', 'tlskey'],
-  ...['port', 'host', 'token', 'token-file', 'origin', 'base-path'],
+  ...['port', 'host', 'token', 'token-file', 'origin', 'base-path', 'https-cert', 'https-key'],
 ];
-const SWITCHES = ['--allow-write', '--tlsverify'];
+const SWITCHES = ['--allow-write', '--allow-logs', '--tlsverify'];
 
 /** `randomToken` is called if a token is needed and none was given. */
 export function readArguments(
@@ -90,9 +103,14 @@ export function readArguments(
   try {
     const managers = resolveManagers(flags, surroundings);
     const allowWrite = switches.has('--allow-write');
+    const allowLogs = switches.has('--allow-logs');
     const { env } = surroundings;
     const origins = readOrigins(given.get('origin')?.join(',') ?? env.SWARMSCOPE_ORIGIN ?? '');
     const basePath = readBasePath(last('base-path') ?? env.SWARMSCOPE_BASE_PATH ?? '');
+    const https = loadPageCertificate(
+      last('https-cert') ?? env.SWARMSCOPE_HTTPS_CERT_FILE,
+      last('https-key') ?? env.SWARMSCOPE_HTTPS_KEY_FILE,
+    );
     const supplied =
       readToken(last('token'), last('token-file')) ?? readToken(env.SWARMSCOPE_TOKEN, env.SWARMSCOPE_TOKEN_FILE);
     // A page that other machines can reach, directly or through a proxy, always needs a token.
@@ -101,7 +119,18 @@ export function readArguments(
     const token = isTokenGenerated ? randomToken() : supplied;
     return {
       ok: true,
-      options: { managers, port: Number(port), host, origins, basePath, token, isTokenGenerated, allowWrite },
+      options: {
+        managers,
+        port: Number(port),
+        host,
+        origins,
+        basePath,
+        token,
+        isTokenGenerated,
+        allowWrite,
+        allowLogs,
+        https,
+      },
     };
   } catch (error) {
     if (error instanceof ConnectionSettingError) return { ok: false, message: error.message };

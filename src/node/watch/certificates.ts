@@ -2,6 +2,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
+import type { KeyPair } from '../serve/page-server.ts';
 import { ConnectionSettingError, type TlsSettings } from './endpoint.ts';
 
 export interface PemFile {
@@ -37,16 +38,27 @@ export function loadCertificates(files: PemFiles, verify: boolean): TlsSettings 
   const cert = readSetting('the client certificate', { ...files.cert, isRequired: files.cert.isRequired || hasKey });
   const key = readSetting('the client key', { ...files.key, isRequired: files.key.isRequired || cert !== undefined });
   if (ca !== undefined) checked(`${files.ca.path} is not a PEM certificate`, () => new X509Certificate(ca));
-  if (cert !== undefined && key !== undefined) {
-    const certificate = checked(`${files.cert.path} is not a PEM certificate`, () => new X509Certificate(cert));
-    if (key.includes('ENCRYPTED'))
-      throw new ConnectionSettingError(`${files.key.path} has a passphrase; use a key without one`);
-    const privateKey = checked(`${files.key.path} is not a PEM private key`, () => createPrivateKey(key));
-    if (!certificate.checkPrivateKey(privateKey))
-      throw new ConnectionSettingError(`${files.key.path} is not the key of ${files.cert.path}`);
-    checked(`${files.cert.path} is too weak or its chain is damaged`, () => createSecureContext({ cert, key }));
-  }
+  if (cert !== undefined && key !== undefined) checkPair({ cert, key }, files.cert.path, files.key.path);
   return { ca, cert, key, verify };
+}
+
+/** Loads the page's own certificate, or returns undefined if none is named. Throws `ConnectionSettingError`. */
+export function loadPageCertificate(certPath = '', keyPath = ''): KeyPair | undefined {
+  if (!certPath && !keyPath) return undefined;
+  if (!certPath || !keyPath) throw new ConnectionSettingError('for HTTPS, give both --https-cert and --https-key');
+  const cert = readSetting("the page's certificate", { path: certPath, isRequired: true })!;
+  const key = readSetting("the page's key", { path: keyPath, isRequired: true })!;
+  checkPair({ cert, key }, certPath, keyPath);
+  return { cert, key };
+}
+
+function checkPair({ cert, key }: KeyPair, certPath: string, keyPath: string): void {
+  const certificate = checked(`${certPath} is not a PEM certificate`, () => new X509Certificate(cert));
+  if (key.includes('ENCRYPTED')) throw new ConnectionSettingError(`${keyPath} has a passphrase; use a key without one`);
+  const privateKey = checked(`${keyPath} is not a PEM private key`, () => createPrivateKey(key));
+  if (!certificate.checkPrivateKey(privateKey))
+    throw new ConnectionSettingError(`${keyPath} is not the key of ${certPath}`);
+  checked(`${certPath} is too weak or its chain is damaged`, () => createSecureContext({ cert, key }));
 }
 
 function checked<T>(problem: string, parse: () => T): T {

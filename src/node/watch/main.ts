@@ -4,10 +4,11 @@
  */
 import { randomBytes } from 'node:crypto';
 import { homedir } from 'node:os';
+import { isLoopbackName } from '../serve/access-control.ts';
 import { builtPage } from '../serve/built-page.ts';
 import { closeOnSignal, runCommand } from '../serve/command.ts';
 import { hostInUrl, pageLink } from '../serve/page-link.ts';
-import { readArguments, USAGE, type WatchArguments } from './arguments.ts';
+import { readArguments, sendsLogs, USAGE, type WatchArguments } from './arguments.ts';
 import { watchSwarm } from './watch-swarm.ts';
 
 async function main(): Promise<void> {
@@ -32,7 +33,7 @@ async function main(): Promise<void> {
 const counted = ({ length }: readonly unknown[], what: string): string => `${length} ${what}${length === 1 ? '' : 's'}`;
 
 function print(options: WatchArguments): void {
-  const { managers, host, port, origins, basePath, allowWrite } = options;
+  const { managers, host, port, origins, basePath, allowWrite, https } = options;
   const address = managers.map((manager) => manager.address).join(', ');
   console.log(
     `\n  Watching the swarm behind ${address}${allowWrite ? '; commands in the page may change it' : ', read-only'}`,
@@ -40,7 +41,12 @@ function print(options: WatchArguments): void {
   for (const { address, endpoint } of managers)
     if (endpoint.kind === 'tcp' && endpoint.tls?.verify === false)
       console.log(`  warning: the certificate of ${address} is not verified`);
-  for (const origin of [...origins, `http://${hostInUrl(host)}:${port}`])
+  if (!sendsLogs(options)) console.log('  pages get no logs; --allow-logs sends them');
+  if (!https && !isLoopbackName(host))
+    console.log(
+      `  warning: port ${port} takes the token over plain HTTP; give --https-cert, or let only a proxy reach it`,
+    );
+  for (const origin of [...origins, `${https ? 'https' : 'http'}://${hostInUrl(host)}:${port}`])
     console.log(`  the page: ${pageLink(`${origin}${basePath}/`, options)}`);
 }
 

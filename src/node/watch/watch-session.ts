@@ -46,6 +46,8 @@ export interface WatchOptions {
   wall: WallClock;
   /** The page may change the swarm, after confirming each change. */
   allowWrite: boolean;
+  /** The page gets no logs. */
+  withholdsLogs?: boolean;
   /** The address of the watched daemon, for display. */
   title: string;
 }
@@ -348,14 +350,14 @@ class WatchPage {
 
   #openTerminal(): TerminalSession {
     if (this.#terminal) return this.#terminal;
-    const { daemon, allowWrite, wall } = this.#options;
+    const { daemon, allowWrite, withholdsLogs, wall } = this.#options;
     const write = (data: string) => this.#post({ type: 'terminal-output', host: this.#terminalName, data });
     const confirm = (change: ApiRequest) =>
       new Promise<boolean>((resolve) => {
         write(`\r\nThis changes a real swarm: ${this.#describe(change)}. Go on? [y/N] `);
         this.#question = resolve;
       });
-    const api = createApiProxy({ daemon, confirm: allowWrite ? confirm : null, names: this.#names });
+    const api = createApiProxy({ daemon, confirm: allowWrite ? confirm : null, withholdsLogs, names: this.#names });
     const shell = watchShell(() => this.#manager, api, wall);
     this.#terminal = new TerminalSession(shell, completers, write, this.#size.columns, this.#size.rows);
     return this.#terminal;

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import type { Server } from 'node:http';
 import { createAccessControl } from '../serve/access-control.ts';
 import { createPageServer } from '../serve/page-server.ts';
-import type { WatchArguments } from './arguments.ts';
+import { sendsLogs, type WatchArguments } from './arguments.ts';
 import { type ClientOptions, connectDaemon } from './daemon-client.ts';
 import { Follower } from './follower.ts';
 import { ManagerPool } from './manager-pool.ts';
@@ -43,11 +43,18 @@ export async function watchSwarm(
   const follower = new Follower(pool, swarm, wall);
   await follower.start();
   const title = managers.map(({ address }) => address).join(', ');
-  const session = new WatchSession({ swarm, daemon, wall, allowWrite: options.allowWrite, title });
+  const session = new WatchSession({
+    swarm,
+    daemon,
+    wall,
+    allowWrite: options.allowWrite,
+    withholdsLogs: !sendsLogs(options),
+    title,
+  });
   follower.onChange = () => session.changed();
   const stopClock = session.run();
   const access = createAccessControl(options.token, options.origins);
-  const server = createPageServer({ session, access, dist, basePath: options.basePath });
+  const server = createPageServer({ session, access, dist, basePath: options.basePath, https: options.https });
   await once(server.listen(options.port, options.host), 'listening');
   return {
     swarm,
