@@ -5,13 +5,14 @@ import { defineConfig, type Plugin } from 'vite';
 import { inLanguage } from './src/content/locales/plugin.ts';
 import { englishMacros } from './src/tooling/english-macros.mjs';
 import { ariaLocales } from './src/tooling/plugins/aria-locales.ts';
+import { BINARY_PACKAGES, binaries } from './src/tooling/plugins/binaries.mjs';
 import { contentSecurityPolicy } from './src/tooling/plugins/content-security-policy.ts';
 import { inlineAssets } from './src/tooling/plugins/inline-assets.ts';
 import { inlinePassages } from './src/tooling/plugins/inline-passages.ts';
 import { inlineWorker } from './src/tooling/plugins/inline-worker.ts';
-import { JQ_PACKAGE, jqBinary } from './src/tooling/plugins/jq-binary.mjs';
 import { noticesFile } from './src/tooling/plugins/notices-file.ts';
 import { offline } from './src/tooling/plugins/offline.ts';
+import { onDemand } from './src/tooling/plugins/on-demand.ts';
 import { translations } from './src/tooling/site/build-page.mjs';
 import { activityChunks, chunkOf, initialChunks } from './src/tooling/site/chunks.mjs';
 import { createCodeParts } from './src/tooling/site/code-parts.mjs';
@@ -22,7 +23,10 @@ import { firstSnapshot, pageLoading } from './src/tooling/site/page-loading.mjs'
 /** `SWARMSCOPE_LANGUAGE=de`: the page in German, in a folder of its own below the English one. */
 const language = translations.find((name) => name === process.env.SWARMSCOPE_LANGUAGE);
 /** The plugins that every bundle of the sources needs. */
-const sourcePlugins = (): Plugin[] => [language ? inLanguage(language, import.meta.dirname) : englishMacros, jqBinary];
+const sourcePlugins = (): Plugin[] => [
+  language ? inLanguage(language, import.meta.dirname) : englishMacros,
+  ...binaries,
+];
 
 /** Makes one chunk each of the engine and the shell. A worker cannot preload, so it would find their parts only one after the other. */
 const workerChunks = [
@@ -35,7 +39,7 @@ const workerChunks = [
 /** `npm run build:single`: everything in one page, which also works from a disk. */
 const isSingle = process.env.SWARMSCOPE_SINGLE === '1';
 
-const notices = createNotices([...STYLE_PACKAGES, JQ_PACKAGE]);
+const notices = createNotices([...STYLE_PACKAGES, ...BINARY_PACKAGES]);
 const workerPlugins = (): Plugin[] => [...sourcePlugins(), notices.collect];
 
 const single = {
@@ -84,7 +88,7 @@ const folder = {
   ],
   worker: {
     format: 'es' as const,
-    plugins: () => [...workerPlugins(), codeParts.collect],
+    plugins: () => [...workerPlugins(), onDemand(workerPlugins, minify), codeParts.collect],
     rolldownOptions: { output: { minify, codeSplitting: { groups: workerChunks } } },
   },
   build: {

@@ -2,14 +2,14 @@
 import { defineConfig } from 'vitest/config';
 import { supportedV8Flags } from './src/testing/v8-flags.ts';
 import { englishMacros } from './src/tooling/english-macros.mjs';
-import { jqBinary } from './src/tooling/plugins/jq-binary.mjs';
+import { binaries } from './src/tooling/plugins/binaries.mjs';
 import { constantImports } from './src/tooling/testing/constant-imports.mjs';
 import { projects } from './src/tooling/testing/projects.mjs';
 import { TAGS } from './src/tooling/testing/tiers.mjs';
 import { workers } from './src/tooling/testing/workers.mjs';
 
 export default defineConfig({
-  plugins: [englishMacros, jqBinary, constantImports],
+  plugins: [englishMacros, ...binaries, constantImports],
   test: {
     projects,
     setupFiles: ['src/tooling/testing/restore-globals.ts'],

@@ -5,7 +5,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { rolldown } from 'rolldown';
 import { englishMacros } from './english-macros.mjs';
 import { root } from './ensure.mjs';
-import { JQ_PACKAGE, jqBinary } from './plugins/jq-binary.mjs';
+import { BINARY_PACKAGES, binaries } from './plugins/binaries.mjs';
 import { createNotices, NOTICES_FILE } from './site/notices.mjs';
 
 const ENTRIES = {
@@ -23,13 +23,13 @@ const TYPED_FOLDERS = ['node', 'protocol', 'scripting'];
 /** @param {string} folder is replaced */
 export async function bundleForNode(folder) {
   rmSync(folder, { recursive: true, force: true });
-  const notices = createNotices([JQ_PACKAGE]);
+  const notices = createNotices(BINARY_PACKAGES);
   const bundle = await rolldown({
     cwd: root,
     input: ENTRIES,
     preserveEntrySignatures: 'allow-extension',
     platform: 'node',
-    plugins: [englishMacros, jqBinary, notices.collect],
+    plugins: [englishMacros, ...binaries, notices.collect],
     // Optional native add-ons of `ws`, which works without them.
     external: [/^node:/, 'bufferutil', 'utf-8-validate'],
     logLevel: 'warn',

@@ -5,7 +5,7 @@ import { basename, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { englishMacros } from './english-macros.mjs';
 import { root } from './ensure.mjs';
-import { jqBinary } from './plugins/jq-binary.mjs';
+import { binaries } from './plugins/binaries.mjs';
 
 /** What Node.js loads itself. A package's name begins with a letter, but so does a path on Windows. */
 export const EXTERNAL = [/^node:/, /node_modules/, /^(?!@lingui\/core\/macro$|[a-z]:)[@a-z]/i];
@@ -23,7 +23,7 @@ export async function importSource(file, language = englishMacros) {
   const bundle = await rolldown({
     input: resolve(root, file),
     platform: 'node',
-    plugins: [language, jqBinary],
+    plugins: [language, ...binaries],
     external: EXTERNAL,
     logLevel: 'warn',
     checks: { bundlerTimings: false },

@@ -1,7 +1,7 @@
 /**
  * Takes successive blueprints of one changing state, which must be plain data: objects, arrays, maps, sets and typed
  * arrays. Whatever has not changed since the previous blueprint is shared with it, so each costs only the memory of what
- * changed.
+ * changed. A bare `ArrayBuffer` is never changed, so all blueprints and copies share it.
  */
 import type { Blueprint } from './blueprint.ts';
 
@@ -22,6 +22,8 @@ interface Version {
 }
 
 const OPEN = -1;
+
+const buffers = new WeakMap<ArrayBuffer, Pick<Version, 'born' | 'visited'>>();
 
 /** With an allowance for the strings and fractions that an object refers to. */
 const OBJECT_BYTES = 56;
@@ -101,6 +103,10 @@ export class StateHistory {
       if (typeof part === 'function' || typeof part === 'symbol')
         throw new Error(`a ${typeof part} in the state of a world`);
       if (typeof part !== 'object' || part === null || this.shared.has(part)) continue;
+      if (part instanceof ArrayBuffer) {
+        this.count(part);
+        continue;
+      }
       parts[at] = this.visit(part);
       linked.push(at);
     }
@@ -123,6 +129,15 @@ export class StateHistory {
     while (parts.length > from) parts.pop();
     while (linked.length > linkedFrom) linked.pop();
     return blueprint;
+  }
+
+  private count(buffer: ArrayBuffer): void {
+    let seen = buffers.get(buffer);
+    if (!seen) buffers.set(buffer, (seen = { born: this.serial, visited: 0 }));
+    if (seen.visited === this.serial) return;
+    seen.visited = this.serial;
+    addBytes(this.tally, seen.born, BLUEPRINT_BYTES + buffer.byteLength);
+    this.total += BLUEPRINT_BYTES + buffer.byteLength;
   }
 
   private renew(version: Version, value: object): void {

@@ -17,11 +17,21 @@ export interface Native {
   evaluate(source: string, file: string): unknown;
   /** Runs an ES module, and returns a promise of its namespace. Imports go through `resolveModule` and `loadModule`. */
   evaluateModule(source: string, file: string): Promise<unknown>;
+  /** Runs `library[name]` of the guest's bundle as the script `node:NAME`, and returns its last value. */
+  library(name: string): unknown;
+  /** `algorithm` is md5, sha1, sha224, sha256, sha384 or sha512. Text is hashed as UTF-8. */
+  hash(algorithm: string, data: Uint8Array | string): Uint8Array;
   /** Runs promise jobs until none is left, or one throws. Nothing else runs them, so the guest owns the event loop. */
   runJobs(): void;
   /** Inspects a promise without handling it. */
   promiseState(promise: Promise<unknown>): 'pending' | 'fulfilled' | 'rejected';
   promiseResult(promise: Promise<unknown>): unknown;
+}
+
+/** The guest's scripts. `boot` runs first, and asks for the others as it needs them. */
+export interface GuestBundle {
+  boot: string;
+  library: Readonly<Record<string, string>>;
 }
 
 /** `globalThis.guest`. These are called without `this`. */

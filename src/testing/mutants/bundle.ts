@@ -4,7 +4,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { rolldown } from 'rolldown';
-import { jqBinary } from '../../tooling/plugins/jq-binary.mjs';
+import { binaries } from '../../tooling/plugins/binaries.mjs';
 import type * as Simulation from '../simulation/simulation.ts';
 
 /** Imports the unmodified simulation as one bundle. `root` is the project's folder. */
@@ -38,7 +38,7 @@ export async function bundleSimulation(
     external: [/^node:/],
     resolve: { alias: { '@lingui/core/macro': join(root, 'src/content/locales/english.ts') } },
     logLevel: 'warn',
-    plugins: [jqBinary, { name: 'replace-sources', load }],
+    plugins: [...binaries, { name: 'replace-sources', load }],
   });
   await bundle.write({ file: output, format: 'esm', codeSplitting: false });
   await bundle.close();

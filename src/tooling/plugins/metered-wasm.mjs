@@ -48,7 +48,7 @@ class Reader {
 const leb128 = (value) => (value < 128 ? [value] : [(value & 127) | 128, ...leb128(value >>> 7)]);
 
 /** @type {(...parts: (Uint8Array | number[])[]) => Buffer} */
-const join = (...parts) => Buffer.concat(parts.map((part) => Uint8Array.from(part)));
+const join = (...parts) => Buffer.concat(parts.map((part) => new Uint8Array(part)));
 
 /** @type {(bytes: Uint8Array) => Buffer} */
 const sized = (bytes) => join(leb128(bytes.length), bytes);

@@ -1,0 +1,50 @@
+/** The user's code runs beside the guest and can change what that sends, so the host trusts no argument. */
+import * as v from 'valibot';
+import type { HostCalls } from '../bridge.ts';
+
+const text = v.string();
+const flag = v.boolean();
+const whole = v.pipe(v.number(), v.safeInteger());
+const upTo = (most: number) => v.pipe(v.number(), v.minValue(0), v.maxValue(most));
+const port = v.pipe(upTo(65_535), v.integer());
+const delay = upTo(Number.MAX_SAFE_INTEGER / 1e4);
+const content = { headers: v.record(text, text), body: text };
+const message = v.object({ protocol: v.picklist(['http', 'text']), method: text, path: text, host: text, ...content });
+const settings = v.object({ hold: v.optional(flag), timeoutMs: v.optional(delay), tls: v.optional(flag) });
+const none = v.tuple([]);
+
+const ARGUMENTS: { [Name in keyof HostCalls]: v.GenericSchema<unknown, Parameters<HostCalls[Name]>> } = {
+  write: v.tuple([v.picklist(['stdout', 'stderr']), text]),
+  exit: v.tuple([whole]),
+  gap: v.tuple([text]),
+  listens: v.tuple([v.pipe(text, v.regex(/^(SIG[A-Z\d]{2,6}|stdin)$/)), flag]),
+  wakeIn: v.tuple([v.number()]),
+  now: none,
+  randomBytes: v.tuple([upTo(2 ** 24)]),
+  memory: none,
+  interfaces: none,
+  readFile: v.tuple([text]),
+  writeFile: v.tuple([text, text, flag]),
+  stat: v.tuple([text]),
+  list: v.tuple([text]),
+  makeFolder: v.tuple([text, flag]),
+  remove: v.tuple([text, flag]),
+  installed: v.tuple([text, text]),
+  listen: v.tuple([port, flag]),
+  unlisten: v.tuple([port]),
+  respond: v.tuple([whole, v.object({ status: upTo(999), ...content })]),
+  push: v.tuple([whole, text]),
+  hangUp: v.tuple([whole]),
+  connect: v.tuple([whole, text, port, message, settings]),
+  send: v.tuple([whole, message]),
+  close: v.tuple([whole]),
+  lookUp: v.tuple([whole, text]),
+};
+
+export function checkedArguments(name: string, args: unknown): unknown[] {
+  if (!Object.hasOwn(ARGUMENTS, name)) throw new Error(`there is no call ${name}`);
+  const result = v.safeParse(ARGUMENTS[name as keyof HostCalls], args);
+  if (!result.success)
+    throw new Error(`${name}, argument ${v.getDotPath(result.issues[0])}: ${result.issues[0].message}`);
+  return result.output;
+}

@@ -1,0 +1,226 @@
+/** A QuickJS with the guest in it: provides `Native`, delivers events, and limits what one event may cost. */
+import { md5, sha1 } from '@noble/hashes/legacy.js';
+import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
+import type { GuestBundle, GuestEvent, HostCalls } from '../bridge.ts';
+import { checkedArguments } from './call-arguments.ts';
+import { PAGE_BYTES, type Pages, pagesOf, writePages } from './pages.ts';
+import { QuickJs, type Value } from './quickjs.ts';
+
+/** The container's side of one event. */
+export type Host = HostCalls & { random(): number };
+
+/** `fault` is an error of the guest or of QuickJS, and so ours. After all but `done`, the memory is of no further use. */
+export type Outcome = { kind: 'done' | 'exited' | 'endless' | 'out-of-memory' } | { kind: 'fault'; text: string };
+
+/** The instructions that one event may take. One is a round of a loop in QuickJS, mostly that over its bytecode. */
+export const MOST_INSTRUCTIONS = 200_000_000;
+export const MOST_HEAP_BYTES = 48 * 2 ** 20;
+/** The engine's own stack must hold several times this much. */
+const STACK_BYTES = 256 * 1024;
+const WASM_PAGE_BYTES = 65_536;
+/** The price of work outside QuickJS. */
+const INSTRUCTIONS = { call: 200, byte: 2 };
+
+const HASHES = new Map(Object.entries({ md5, sha1, sha224, sha256, sha384, sha512 }));
+const NATIVE = ['call', 'evaluate', 'evaluateModule', 'library', 'hash', 'runJobs', 'promiseState', 'promiseResult'];
+const ENTRIES = ['deliver', 'resolveModule', 'loadModule', 'rejected'] as const;
+
+/** Unwinds QuickJS. */
+class Exited extends Error {}
+
+/** The guest's compiled scripts and its memory after `boot`, with which every process begins. */
+export interface Prepared {
+  readonly pages: Pages;
+  readonly entries: Readonly<Record<(typeof ENTRIES)[number], Value>>;
+  bytecodeOf(name: string): Uint8Array;
+}
+
+export class Machine {
+  private readonly js: QuickJs;
+  private prepared!: Prepared;
+  private host: Host | null = null;
+  /** The memory, as far as it has not changed since. */
+  private pages: Pages;
+  private hasChanged = false;
+
+  constructor(prepared?: Prepared) {
+    if (prepared) this.prepared = prepared;
+    this.js = new QuickJs({
+      hostFunction: (name, args) => this.native(name, args),
+      normalizeModule: (importer, specifier) => this.ask('resolveModule', importer, specifier),
+      loadModule: (name) => this.ask('loadModule', name),
+      rejected: (promise, reason, isHandled) => {
+        const flag = isHandled ? this.js.exports.qjs_get_true() : this.js.exports.qjs_get_false();
+        const result = this.js.call(this.prepared.entries.rejected, promise, reason, flag);
+        this.js.free(flag, result || this.js.exports.qjs_get_exception());
+      },
+      nowMs: () => {
+        this.charge(INSTRUCTIONS.call);
+        return this.host?.now() ?? 0;
+      },
+    });
+    this.pages = blankPages ??= pagesOf(this.js.exports.memory.buffer, [[]]);
+  }
+
+  /** Runs the guest's `boot`. Throws if that fails. */
+  static prepare({ boot, library }: GuestBundle): Prepared {
+    const compiler = new Machine().initialize();
+    const bytecodes = new Map<string, Uint8Array>();
+    const compile = (source: string, name: string): Uint8Array => {
+      compiler.exports.fuel.value = MOST_INSTRUCTIONS;
+      const bytecode = compiler.compile(source, `node:${name}`);
+      if (!bytecode) throw new Error(compiler.takeException().text);
+      bytecodes.set(name, bytecode);
+      return bytecode;
+    };
+    const bytecodeOf = (name: string): Uint8Array => {
+      if (!Object.hasOwn(library, name)) throw new Error(`the guest has no script ${name}`);
+      return bytecodes.get(name) ?? compile(library[name]!, name);
+    };
+    const entries = { deliver: 0, resolveModule: 0, loadModule: 0, rejected: 0 };
+    const machine = new Machine({ pages: [], entries, bytecodeOf });
+    const js = machine.initialize();
+    const [global, native] = [js.exports.qjs_get_global(), js.exports.qjs_new_object()];
+    for (const name of NATIVE) js.set(native, name, js.newFunction(name));
+    js.set(global, 'native', native);
+    js.set(js.get(global, 'Math'), 'random', js.newFunction('random'));
+    if (!js.run(compile(boot, 'internal'))) throw new Error(js.takeException().text);
+    for (const name of ENTRIES) entries[name] = js.get(js.get(global, 'guest'), name);
+    js.evaluate('delete globalThis.native; delete globalThis.guest', 'node:internal');
+    js.exports.qjs_set_module_loader(1);
+    js.exports.qjs_set_promise_rejection_handler(1);
+    js.exports.qjs_set_memory_limit(MOST_HEAP_BYTES);
+    js.exports.qjs_run_gc();
+    return { pages: pagesOf(js.exports.memory.buffer, [[]]), entries, bytecodeOf };
+  }
+
+  private initialize(): QuickJs {
+    const { exports } = this.js;
+    exports.fuel.value = MOST_INSTRUCTIONS;
+    exports._initialize();
+    if (exports.qjs_init() !== 0) throw new Error('QuickJS did not start');
+    exports.qjs_set_max_stack_size(STACK_BYTES);
+    return this.js;
+  }
+
+  get memoryBytes(): number {
+    return this.js.exports.memory.buffer.byteLength;
+  }
+
+  get heapBytes(): number {
+    return this.js.exports.qjs_get_allocated_size();
+  }
+
+  /** The instructions that the current or last event has taken. */
+  get instructions(): number {
+    return MOST_INSTRUCTIONS - this.js.exports.fuel.value;
+  }
+
+  /** Counts work that is done for the guest. */
+  charge(instructions: number): void {
+    const { fuel } = this.js.exports;
+    fuel.value = Math.max(-1, fuel.value - instructions);
+  }
+
+  /** Returns the memory. Pages that equal those of the `others` are shared with them. */
+  save(others: readonly Pages[] = []): Pages {
+    if (this.hasChanged) this.pages = pagesOf(this.js.exports.memory.buffer, [this.pages, ...others]);
+    this.hasChanged = false;
+    return this.pages;
+  }
+
+  /** Replaces the memory, which cannot shrink: `pages` must be at least `memoryBytes` long. */
+  load(pages: Pages): void {
+    const { memory } = this.js.exports;
+    const before = this.save();
+    const missing = pages.length * PAGE_BYTES - this.memoryBytes;
+    if (missing > 0) memory.grow(missing / WASM_PAGE_BYTES);
+    writePages(memory.buffer, pages, before);
+    this.pages = pages;
+  }
+
+  /** An error of `host` is a fault too. */
+  deliver(event: GuestEvent, host: Host): Outcome {
+    const { js } = this;
+    this.host = host;
+    this.hasChanged = true;
+    js.exports.fuel.value = MOST_INSTRUCTIONS;
+    try {
+      const text = js.newString(JSON.stringify(event));
+      const result = text && js.call(this.prepared.entries.deliver, text);
+      if (result) {
+        js.free(text, result);
+        return { kind: 'done' };
+      }
+      js.exports.qjs_set_memory_limit(2 * MOST_HEAP_BYTES);
+      const error = js.takeException();
+      return error.isUncatchable ? { kind: 'out-of-memory' } : { kind: 'fault', text: error.text };
+    } catch (error) {
+      if (error instanceof Exited) return { kind: 'exited' };
+      if (js.exports.fuel.value < 0) return { kind: 'endless' };
+      return { kind: 'fault', text: String(error) };
+    } finally {
+      this.host = null;
+    }
+  }
+
+  /** Calls a function of the guest with texts. Returns null if it throws. */
+  private ask(entry: 'resolveModule' | 'loadModule', ...texts: string[]): string | null {
+    const { js } = this;
+    const args = texts.map((text) => js.newString(text));
+    if (args.includes(0)) return null;
+    const result = js.call(this.prepared.entries[entry], ...args);
+    js.free(...args);
+    if (!result) return null;
+    const text = js.textOf(result);
+    js.free(result);
+    return text;
+  }
+
+  private native(name: string, [first = 0, second = 0]: Value[]): Value {
+    const { js } = this;
+    const { exports } = js;
+    this.charge(INSTRUCTIONS.call);
+    switch (name) {
+      case 'call':
+        return this.call(js.textOf(first), js.textOf(second));
+      case 'random':
+        return exports.qjs_new_number(this.host?.random() ?? 0);
+      case 'evaluate':
+      case 'evaluateModule':
+        return js.evaluate(js.textOf(first), js.textOf(second), name === 'evaluateModule');
+      case 'library':
+        return js.run(this.prepared.bytecodeOf(js.textOf(first)));
+      case 'hash': {
+        const bytes = js.bytesOf(second);
+        this.charge(INSTRUCTIONS.byte * bytes.length);
+        return js.newBytes(HASHES.get(js.textOf(first))!(bytes));
+      }
+      case 'promiseState':
+        return js.newString(['pending', 'fulfilled', 'rejected'][exports.qjs_promise_state(first)] ?? 'pending');
+      case 'promiseResult':
+        return exports.qjs_promise_result(first);
+      default:
+        return this.runJobs();
+    }
+  }
+
+  private runJobs(): Value {
+    const { exports } = this.js;
+    let status: number;
+    while ((status = exports.qjs_execute_pending_job()) > 0);
+    return status < 0 ? 0 : exports.qjs_get_undefined();
+  }
+
+  private call(name: string, json: string): Value {
+    const args = checkedArguments(name, JSON.parse(json));
+    const result = (this.host![name as keyof HostCalls] as (...args: unknown[]) => unknown)(...args);
+    if (name === 'exit') throw new Exited();
+    const text = JSON.stringify(result) as string | undefined;
+    this.charge(INSTRUCTIONS.byte * (json.length + (text?.length ?? 0)));
+    return text === undefined ? this.js.exports.qjs_get_undefined() : this.js.newString(text);
+  }
+}
+
+/** The memory of a new instance. */
+let blankPages: Pages | undefined;
