@@ -48,6 +48,7 @@ test('the link opens the lesson for a student, and its QR code fills the window'
   const code = await share.getByRole('img', { name: 'QR code of the link' }).boundingBox();
   expect(Math.min(code!.width, code!.height)).toBe(page.viewportSize()!.height);
   await expect(share).toContainText('It leads to this computer');
+  await expect(share).not.toContainText('too dense');
   expect(await seriousFindings(swarm, 'dialog')).toEqual([]);
   const link = await share.getByLabel('Link to this lesson').inputValue();
   await share.getByLabel('Address of your hosted Swarmscope').fill('https://example.org/swarm/?start=blank');
@@ -71,13 +72,25 @@ test('a link that is pasted opens, and one that was cut says so @long', async ({
   await playFirstChapter(swarm);
 });
 
-test('a long lesson says what its link is too long for @long', async ({ swarm, page }) => {
-  const noise = Array.from({ length: 450 }, (_, index) =>
+/** Each word adds about ten characters to the link. */
+function lessonWithNoise(words: number): string {
+  const noise = Array.from({ length: words }, (_, index) =>
     Math.sin(index + 1)
       .toString(36)
       .slice(3, 11),
-  ).join('\n\n');
-  await handOut(swarm, 'Share with the class', `${LESSON}\n## Notes\n\n${noise}\n`);
+  );
+  return `${LESSON}\n## Notes\n\n${noise.join('\n\n')}\n`;
+}
+
+test('a QR code says that it is too dense for the back of a room @long', async ({ swarm, page }) => {
+  await handOut(swarm, 'Share with the class', lessonWithNoise(80));
+  const share = dialog(page, `Share ${TITLE}`);
+  await expect(share.getByRole('img', { name: 'QR code of the link' })).toBeVisible();
+  await expect(share.getByText('too dense to scan from the back of a room')).toBeInViewport();
+});
+
+test('a long lesson says what its link is too long for @long', async ({ swarm, page }) => {
+  await handOut(swarm, 'Share with the class', lessonWithNoise(450));
   const share = dialog(page, `Share ${TITLE}`);
   await expect(share).toContainText('too long for a QR code');
   await expect(share).toContainText('Some chat programs cut a link after 2,000 characters');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { qrCode } from './qr-code.ts';
+import { isDense, qrCode } from './qr-code.ts';
 
 const drawn = (text: string): string[] => qrCode(text)!.map((row) => row.map((dark) => (dark ? '#' : '.')).join(''));
 
@@ -40,4 +40,13 @@ test.each([
 
 test('returns null for more than the largest code holds', () => {
   expect(qrCode('x'.repeat(2954))).toBeNull();
+});
+
+test('a code is too dense for a room from 719 bytes on', () => {
+  expect([60, 718, 719, 2953].map((letters) => isDense(qrCode('x'.repeat(letters))!))).toEqual([
+    false,
+    false,
+    true,
+    true,
+  ]);
 });

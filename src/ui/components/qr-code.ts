@@ -16,6 +16,15 @@ export function qrCode(text: string): boolean[][] | null {
   return (medium?.version === low.version ? medium : low).data;
 }
 
+/**
+ * An estimate: a projected code is 1.5 m high, and a phone at 10 m needs modules of 1.5 cm. That makes 100 modules,
+ * with the quiet zone.
+ */
+const MAX_MODULES_FOR_A_ROOM = 92;
+
+/** Returns true if the code cannot be scanned from the back of a room. */
+export const isDense = (rows: readonly (readonly boolean[])[]): boolean => rows.length > MAX_MODULES_FOR_A_ROOM;
+
 /** Draws the code as one path, with the quiet zone of four modules that scanners need. `label` is HTML. */
 export function qrSvg(rows: readonly (readonly boolean[])[], label = ''): string {
   const size = rows.length + 8;

@@ -3,10 +3,17 @@ import { t } from '@lingui/core/macro';
 import { Maximize } from 'lucide-react';
 import { type JSX, useMemo, useRef } from 'react';
 import { Button } from './button.tsx';
-import { qrAddress } from './qr-code.ts';
+import { isDense, qrAddress, qrCode } from './qr-code.ts';
 
-/** A longer link makes modules too small to scan from the back of a classroom. */
-const MAX_SCANNABLE_LENGTH = 1200;
+export function DenseCodeNote({ address, className }: { address: string; className: string }): JSX.Element | null {
+  const rows = useMemo(() => qrCode(address), [address]);
+  if (!rows || !isDense(rows)) return null;
+  return (
+    <p className={className}>
+      {t`This code is too dense to scan from the back of a room. Scan it from close up, or share the link.`}
+    </p>
+  );
+}
 
 export function QrFigure({ address }: { address: string }): JSX.Element {
   const image = useRef<HTMLImageElement>(null);
@@ -22,9 +29,7 @@ export function QrFigure({ address }: { address: string }): JSX.Element {
         onPointerUp={() => document.fullscreenElement && void document.exitFullscreen()}
         className="w-[min(100%,440px,58dvh)] bg-[#fff]"
       />
-      {address.length > MAX_SCANNABLE_LENGTH && (
-        <p className="text-small text-t2">{t`This code is dense, so scan it from close up.`}</p>
-      )}
+      <DenseCodeNote address={address} className="text-small text-t2" />
       {document.fullscreenEnabled && (
         <Button icon={Maximize} onClick={() => void image.current?.requestFullscreen()}>{t`Fill the screen`}</Button>
       )}

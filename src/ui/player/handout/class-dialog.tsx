@@ -6,6 +6,7 @@ import { CloseButton } from '../../components/button.tsx';
 import { Modal } from '../../components/dialog.tsx';
 import { LinkLine } from '../../components/link-line.tsx';
 import { qrAddress } from '../../components/qr-code.ts';
+import { DenseCodeNote } from '../../components/qr-figure.tsx';
 import { dangerNote } from '../../components/surfaces.ts';
 import { isLocal, isTooLongForChat, LinkNotes } from '../controls/link-notes.tsx';
 import { ClassSiteField, useClassSite } from './class-site.tsx';
@@ -45,6 +46,7 @@ export function ClassDialog({ lesson: { title }, file, privacy, onClose }: ExitP
                     {t`The link is too long for a QR code. Share the link or the file instead.`}
                   </p>
                 )}
+                <DenseCodeNote address={address} className={`${dangerNote} mt-2`} />
                 <LinkNotes address={address} />
               </LinkLine>
               <ClassSiteField />
