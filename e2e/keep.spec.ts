@@ -141,6 +141,25 @@ test('a file of nano, a What if and a question survive a reload, and the lesson 
   expect((await swarm.run('node1', 'docker config inspect --pretty motd')).screen).toContain('hello [class]');
 });
 
+test('the table of managers becomes a question @long', async ({ swarm }) => {
+  test.slow();
+  const { page } = swarm;
+  const keep = new KeepPage(swarm);
+  await swarm.open();
+  await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
+  await swarm.advance(40);
+  await button(page, 'What if…').click();
+  await page.getByRole('button', { name: /node5 lost power/ }).click();
+  await page.getByRole('menuitemradio', { name: '1 to 7 managers' }).click();
+  await expect(page.getByText('An even number of managers survives no more')).toBeVisible({ timeout: 90_000 });
+  await page.keyboard.press('Escape');
+  await keep.open();
+  await keep.expectSameEnd();
+  await keep.show('What if there had been 1 to 7 managers');
+  await expect(keep.chapter).toContainText('1 to 7 managers survive: 0, 0, 1, 1, 2, 2, 3.');
+  await expect(keep.chapter.getByLabel('Wrong answer 1', { exact: true })).toHaveValue(/Each further manager/);
+});
+
 test('the edits survive a reload, the words are masked, and the exercise has hints', async ({ swarm, browser }) => {
   test.slow();
   const { page } = swarm;

@@ -6,7 +6,10 @@ import type { Decisions } from './replay.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** Where the lesson starts: a named scenario, or a saved session that has the decisions inside. */
-export type Opening = { start: string; decisions: Decisions } | { moment: string };
+export type Opening = ({ start: string; decisions: Decisions } | { moment: string }) & {
+  /** The moves that the page made by itself when it opened the cluster. */
+  setup?: readonly string[];
+};
 
 /** The leader, and each host, service, slot and other object, in a few words by its name. */
 export type ClusterState = Readonly<Record<string, string>>;

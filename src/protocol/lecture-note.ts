@@ -38,6 +38,8 @@ export interface AskedNote {
   title: string;
   /** The answer's headline, and then its other sentences. */
   answer: readonly string[];
+  /** Other outcomes that the headline could have told. Absent in a note of 2.0.0. */
+  wrong?: readonly string[] | undefined;
   setting?: string | undefined;
   value?: string | undefined;
   commands?: string | undefined;

@@ -12,6 +12,7 @@ export const pageNoteSchema = v.variant('is', [
     about: v.optional(words),
     title: v.string(),
     answer: words,
+    wrong: v.optional(words),
     setting: choice,
     value: choice,
     commands: choice,

@@ -3,13 +3,15 @@ import { t } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';
 import type { FalseStart, LectureChapter, Topic } from '../../protocol/kept-lecture.ts';
 import type { AskedNote } from '../../protocol/lecture-note.ts';
+import { DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
+import { MANAGERS_TABLE } from '../../protocol/what-if.ts';
 import { SECOND } from '../../sandbox/copy/trial.ts';
 import { isChange } from '../../sandbox/history/action-log.ts';
 import { INTERRUPTED } from '../../shell/os/exit-status.ts';
 import { MAX_WAIT_SECONDS } from '../format/move.ts';
 import { COMMAND_SECONDS } from '../trials/move-player.ts';
 import type { Observed } from './class-run.ts';
-import { inputsOf, type LectureAction, type Remarks } from './lecture-actions.ts';
+import { BEFORE_ANY_ACTION, inputsOf, type LectureAction, type Remarks } from './lecture-actions.ts';
 import { commandTitle, requestSubject, type Subject, subjectOf } from './subject.ts';
 
 /** These prepare the next action. Any other command that changes nothing looks at the result of the last one. */
@@ -63,10 +65,19 @@ function grouped(all: readonly Observed[], remarks: Remarks): { leading: Lecture
   const leading: LectureChapter[] = [];
   const questions = latestQuestions(remarks.asked);
   let preparing: Observed[] = [];
+  const askedBy = (at: Micros): LectureChapter[] =>
+    questions.splice(0, questions.findLastIndex(({ actedAt }) => actedAt <= at) + 1).map(questionChapter);
+  const askedUntil = ({ nextAt, action }: Observed): LectureChapter[] => askedBy(Math.max(nextAt - 1, action.at));
+  leading.push(...askedBy(BEFORE_ANY_ACTION));
   for (const [observed, falseStarts] of withoutFalseStarts(all, leading)) {
     const follows = isFollowed(observed, remarks);
-    const subject = follows || observed.url ? requestSubject(observed) : subjectOf(observed);
     let group = groups.at(-1);
+    if (group && preparing.length === 0 && comesWithService(observed, group.members.at(-1)!)) {
+      group.members.push(observed);
+      group.after.push(...falseStarts, ...askedUntil(observed));
+      continue;
+    }
+    const subject = follows || observed.url ? requestSubject(observed) : subjectOf(observed);
     if (prepares(observed, subject) || (!subject && (preparing.length > 0 || !group))) preparing.push(observed);
     else {
       if (!group || (subject && (follows || !continues(group, subject)))) {
@@ -78,9 +89,7 @@ function grouped(all: readonly Observed[], remarks: Remarks): { leading: Lecture
       group.isReviewed ||= !subject;
       for (const name of subject?.names ?? []) group.names.add(name);
     }
-    const isAsked = ({ actedAt }: AskedNote): boolean => actedAt <= Math.max(observed.nextAt - 1, observed.action.at);
-    const asked = questions.splice(0, questions.findLastIndex(isAsked) + 1);
-    (group?.after ?? leading).push(...falseStarts, ...asked.map(questionChapter));
+    (group?.after ?? leading).push(...falseStarts, ...askedUntil(observed));
   }
   if (preparing.length > 0)
     groups.push({ subject: null, names: new Set(), members: preparing, isReviewed: true, follows: false, after: [] });
@@ -115,6 +124,10 @@ const isSameSlider = (one: Observed, next: Observed): boolean =>
   [one, next].every(({ move }) => /^(clients|visitors) /.test(move ?? '')) &&
   next.action.at - one.action.at < 2 * SECOND;
 
+/** The button that creates a service also starts clients for the first published port. */
+const comesWithService = ({ move, action }: Observed, before: Observed): boolean =>
+  move === `clients ${DEFAULT_CLIENT_RATE}` && before.creates.length > 0 && action.at - before.until < 5 * SECOND;
+
 const hasFailed = ({ action }: Observed): boolean =>
   action.is === 'line' && ![undefined, 0, INTERRUPTED].includes(action.end?.exit);
 
@@ -148,9 +161,11 @@ function falseStartChapter(observed: Observed, topic: FalseStart): LectureChapte
   };
 }
 
-/** The teacher may have tried many values of a setting. The last one counts. */
+/** The teacher may have tried many values of a setting. The last one counts, as does the last table of managers. */
 function latestQuestions(asked: readonly AskedNote[]): AskedNote[] {
-  const latest = new Map(asked.map((note) => [`${note.actedAt} ${note.setting}`, note]));
+  const keyOf = ({ actedAt, setting }: AskedNote): string =>
+    setting === MANAGERS_TABLE ? setting : `${actedAt} ${setting}`;
+  const latest = new Map(asked.map((note) => [keyOf(note), note]));
   return [...latest.values()].sort((a, b) => a.actedAt - b.actedAt);
 }
 

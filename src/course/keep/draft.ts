@@ -1,10 +1,12 @@
 /** A kept lecture as the teacher edits it. Each change returns a new draft. */
 import { t } from '@lingui/core/macro';
 import type { Lecture, LectureChapter, Opening, ReplayPlan, Topic } from '../../protocol/kept-lecture.ts';
+import type { AskedNote } from '../../protocol/lecture-note.ts';
 import { PLACEMENT } from '../../protocol/replay.ts';
 import { courseName, generationName, partsOfCourse } from '../../protocol/slot-course.ts';
 import { moveLabel, parseMove } from '../format/move.ts';
-import type { KeptChapter, Prediction } from './write-lesson.ts';
+import type { KeptChapter } from './write-lesson.ts';
+import { wrongAnswersToQuestion } from './wrong-answers.ts';
 
 export interface DraftChapter extends KeptChapter {
   /** Its index in the lecture. A joined chapter has that of its first part. */
@@ -27,8 +29,8 @@ export function draftOf({ chapters }: Lecture, title: string): Draft {
       key,
       isTicked: !FALSE_STARTS.includes(chapter.topic),
       words: '',
-      form: chapter.asked ? 'prediction' : 'plain',
-      prediction: predictionFor(chapter),
+      form: chapter.asked && isQuestion(chapter.asked) ? 'prediction' : 'plain',
+      prediction: { question: questionOf(chapter) },
     })),
   };
 }
@@ -90,55 +92,11 @@ export function joinedWithEarlier(draft: Draft, key: number): Draft {
 export const labelsOf = ({ moves }: Pick<LectureChapter, 'moves'>): string[] =>
   moves.map(parseMove).flatMap((move) => (move.kind === 'wait' ? [] : moveLabel(move).split('\n')[0]!));
 
-function predictionFor(chapter: LectureChapter): Prediction {
-  const { asked, topic, title, failing } = chapter;
-  if (asked)
-    return {
-      question: asked.title,
-      wrong: [t`Docker would refuse the change.`, t`Every run would take exactly the same time.`],
-    };
-  const refusal =
-    failing.length > 0 ? t`Docker prints nothing, and tries again later.` : t`Docker refuses, and nothing changes.`;
-  const [command = ''] = labelsOf(chapter);
-  const question = topic === 'failed' ? t`What happens after \`${command}\`?` : t`${title}: what happens?`;
-  return {
-    question,
-    wrong: [...misconceptionsOf(topic), ...(topic === 'failure' || topic === 'crash' ? [] : [refusal])],
-  };
-}
+/** A What if starts as a question, unless nothing else could be believed. One of 2.0.0 was a question in any case. */
+const isQuestion = (asked: AskedNote): boolean => !asked.wrong || wrongAnswersToQuestion(asked).length > 0;
 
-/** Common misconceptions. None of them is ever true of Swarm. */
-function misconceptionsOf(topic: Topic): string[] {
-  switch (topic) {
-    case 'swarm':
-      return [t`Every node gets a copy of the managers' Raft log, whatever its role.`];
-    case 'network':
-      return [t`All containers of the swarm are connected to the new network.`];
-    case 'secret':
-      return [t`Every container of the swarm can read it at once.`];
-    case 'create':
-    case 'scale':
-      return [t`The node on which the command is typed chooses where tasks run, even if it is not the leader.`];
-    case 'update':
-      return [t`The running containers are changed in place, and none is replaced.`];
-    case 'remove':
-      return [t`Swarm notices that something is missing, and creates it again.`];
-    case 'drain':
-      return [t`The running containers move to other nodes, with their memory.`];
-    case 'failure':
-      return [
-        t`The running containers move to other nodes, with their memory.`,
-        t`Swarm reboots the node, or creates a new one.`,
-      ];
-    case 'crash':
-      return [t`The same container continues on another node.`, t`The service is removed.`];
-    case 'repair':
-    case 'node':
-      return [t`Swarm moves running tasks until all nodes have equally many.`];
-    case 'request':
-    case 'browse':
-      return [t`The leader has to approve the request first.`];
-    default:
-      return [t`Every container of the swarm is restarted.`];
-  }
+function questionOf(chapter: LectureChapter): string {
+  const { asked, topic, title } = chapter;
+  const [command = ''] = labelsOf(chapter);
+  return asked?.title ?? (topic === 'failed' ? t`What happens after \`${command}\`?` : t`${title}: what happens?`);
 }

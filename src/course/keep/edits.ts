@@ -4,14 +4,16 @@
  */
 import * as v from 'valibot';
 import type { Lecture } from '../../protocol/kept-lecture.ts';
-import { type Draft, draftOf, joinedWithEarlier, withChapter } from './draft.ts';
+import { type Draft, type DraftChapter, draftOf, joinedWithEarlier, withChapter } from './draft.ts';
 
 const chapterChange = v.object({
   isTicked: v.exactOptional(v.boolean()),
   title: v.exactOptional(v.string()),
   words: v.exactOptional(v.string()),
   form: v.exactOptional(v.picklist(['plain', 'prediction', 'exercise'])),
-  prediction: v.exactOptional(v.object({ question: v.string(), wrong: v.pipe(v.array(v.string()), v.readonly()) })),
+  prediction: v.exactOptional(
+    v.object({ question: v.string(), wrong: v.exactOptional(v.pipe(v.array(v.string()), v.readonly())) }),
+  ),
 });
 
 export const editSchema = v.variant('is', [
@@ -38,4 +40,31 @@ export function editedDraft(lecture: Lecture, title: string, edits: readonly Edi
     else draft = withChapter(draft, ids.indexOf(edit.chapter), edit.change);
   }
   return draft;
+}
+
+/**
+ * 2.0.0 listed the clients that the page starts by itself as a chapter. What a teacher wrote on it goes to the chapter
+ * that now has those clients, or follows them.
+ */
+export function withWordsOnClients(lecture: Lecture, edits: readonly Edit[]): Edit[] {
+  const ids = chapterIdsOf(lecture);
+  const { chapters } = editedDraft(lecture, '', edits);
+  const heirOf = (id: string): DraftChapter | undefined => {
+    if (!id.includes(' clients ') || ids.includes(id)) return undefined;
+    const before = chapters.findLast(({ at }) => at < Number.parseInt(id, 10));
+    if (!before) return lecture.opening.setup && chapters[0];
+    return before.moves.some((move) => move.startsWith('clients ')) ? before : undefined;
+  };
+  const moved = new Map<DraftChapter, string>();
+  const others = edits.filter((edit) => {
+    if (edit.is !== 'change' || edit.change.words === undefined) return true;
+    const heir = heirOf(edit.chapter);
+    if (heir) moved.set(heir, edit.change.words);
+    return !heir;
+  });
+  const added = [...moved].map(([heir, words]): Edit => {
+    const change = { words: [words, heir.words].filter(Boolean).join('\n\n') };
+    return { is: 'change', chapter: ids[heir.key]!, change };
+  });
+  return [...others, ...added];
 }

@@ -2,6 +2,7 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { AskedNote, LectureNote, ShownNote } from '../../protocol/lecture-note.ts';
 import type { UserAction } from '../../protocol/undo.ts';
+import { MANAGERS_TABLE } from '../../protocol/what-if.ts';
 import { isChange } from '../../sandbox/history/action-log.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 
@@ -31,6 +32,8 @@ export interface Remarks {
   followed: Micros[];
   asked: AskedNote[];
 }
+
+export const BEFORE_ANY_ACTION: Micros = -1;
 
 /** These act on the terminal or the history. After a login, the remote shell's lines have notes of their own. */
 const NO_ACTION = /^(|clear|reset|undo|redo|history|help|exit|logout|(docker-machine )?ssh( -\S+)* \S+)$/;
@@ -104,8 +107,11 @@ class ActionReader {
         return void this.remarks.followed.push(note.sentAt);
       case 'shown':
         return void this.remarks.shown.push({ ...note, at: place.at });
-      case 'asked':
-        return void this.remarks.asked.push(note);
+      case 'asked': {
+        // The table of managers is about no action, so it follows the last one.
+        const last = this.actions.at(-1)?.at ?? BEFORE_ANY_ACTION;
+        return void this.remarks.asked.push(note.setting === MANAGERS_TABLE ? { ...note, actedAt: last } : note);
+      }
     }
   }
 

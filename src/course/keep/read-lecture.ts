@@ -15,6 +15,7 @@ import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { openCluster } from '../challenges/prepare-challenge.ts';
 import { readMarkdownLesson } from '../format/markdown/read-markdown.ts';
+import { parseMove } from '../format/move.ts';
 import { StepPlayer } from '../playtest/step-player.ts';
 import { chaptersOf, timedActionsOf } from './chapters.ts';
 import { observeClass } from './class-run.ts';
@@ -39,7 +40,8 @@ export async function readLecture(
   // A lesson starts a scenario's plain clients by itself, and a saved session has them inside.
   const [first] = masked.inputs;
   const clients = first?.kind === 'load-start' && countUserInputs([first]) === 0 ? first : null;
-  const actions = clients && !(isNamed && clients.order.visitors) ? all.slice(1) : all;
+  const actions = clients ? all.slice(1) : all;
+  const setup = clients?.order.visitors && { setup: [`visitors ${clients.order.perSecond}`] };
 
   const world = platform.createWorld({ ...played.start, earlier: played.earlier ?? [] });
   const { observed, unsteady, placement } = await observeClass(played, actions, world, yieldIfDue);
@@ -50,7 +52,7 @@ export async function readLecture(
     placement,
   );
   const opening = isNamed
-    ? { start: start.name, decisions }
+    ? { start: start.name, decisions, ...setup }
     : await savedOpening({ ...start, decisions }, clients ? [clients] : [], platform);
   const count = observed.filter(({ move, url }) => move !== null || url).length;
   const end = clusterStateOf(world);
@@ -68,7 +70,9 @@ async function playerAt(
   const { start, travel, files } = await openCluster(lesson, platform, () => {});
   const { world } = travel.branch;
   world.observer = null;
-  return new StepPlayer(sandboxOf(world, start, files, platform), yieldIfDue);
+  const player = new StepPlayer(sandboxOf(world, start, files, platform), yieldIfDue);
+  for (const text of lesson.setup ?? []) await player.playIfPossible(parseMove(text));
+  return player;
 }
 
 function decisionsOf(

@@ -18,7 +18,7 @@ import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { openCluster } from '../challenges/prepare-challenge.ts';
 import { buttonsOf } from '../format/lesson.ts';
 import { readMarkdownLesson } from '../format/markdown/read-markdown.ts';
-import type { Move } from '../format/move.ts';
+import { type Move, parseMove } from '../format/move.ts';
 import { StepPlayer } from '../playtest/step-player.ts';
 import { ImpossibleMove } from '../trials/move-player.ts';
 import { isMessage } from '../trials/trials.ts';
@@ -51,6 +51,7 @@ export async function replayChapters(
     sandboxOf(world, start, files, platform, (input) => recording.note(world, input)),
     yieldIfDue,
   );
+  for (const text of lesson.setup ?? []) await player.playIfPossible(parseMove(text));
   const played: Played[] = [];
   const paused: (StepPlayer | null)[] = [];
   for (const [index, chapter] of plan.chapters.entries()) {

@@ -2,16 +2,19 @@
 import { t } from '@lingui/core/macro';
 import type { LectureChapter, Opening, ReplayedChapter } from '../../protocol/kept-lecture.ts';
 import type { AskedNote, ShownNote } from '../../protocol/lecture-note.ts';
+import { MANAGERS_TABLE } from '../../protocol/what-if.ts';
 import { splitCode } from '../format/blocks.ts';
 import { writeDecisions } from '../format/markdown/decisions.ts';
 import { OUTPUT, RECAP_MARK } from '../format/markdown/derived-parts.ts';
 import { actionLines, fenced, oneLine, paragraph, tabNameOf, yaml } from '../format/markdown/write-markdown.ts';
 import { type Layer, type RequestedLayers, SWITCHED_LAYERS } from '../format/page-parts.ts';
+import { wrongAnswersToChapter, wrongAnswersToQuestion } from './wrong-answers.ts';
 
 /** A question's wrong answers are the teacher's, and its right one is what happened. */
 export interface Prediction {
   question: string;
-  wrong: readonly string[];
+  /** Absent until the teacher has edited the proposed ones. */
+  wrong?: readonly string[];
 }
 
 export interface KeptChapter extends LectureChapter {
@@ -22,7 +25,7 @@ export interface KeptChapter extends LectureChapter {
 }
 
 /** A chapter's result in the replay. `recap` is the caption's headline and its second line. */
-export interface ChapterResult extends Pick<ReplayedChapter, 'commands' | 'tried'> {
+export interface ChapterResult extends Pick<ReplayedChapter, 'commands' | 'tried' | 'recaps' | 'began'> {
   recap: readonly [lead: string, rest: string];
 }
 
@@ -45,6 +48,7 @@ const startOf = (opening: Opening): object =>
   'moment' in opening ? opening : { start: opening.start, decisions: writeDecisions(opening.decisions) };
 const actions = (block: string, moves: readonly string[]): string[] =>
   moves.length > 0 ? [fenced(block, actionLines(moves))] : [];
+const setupOf = ({ setup = [] }: Opening): string[] => actions('setup', setup);
 
 /** Only the start and the moves. */
 export function writeBareLesson({
@@ -54,10 +58,8 @@ export function writeBareLesson({
   opening: Opening;
   chapters: readonly Pick<LectureChapter, 'moves'>[];
 }): string {
-  return document(
-    { title: '-', ...startOf(opening) },
-    chapters.flatMap(({ moves }) => ['## -', ...actions('do', moves)]),
-  );
+  const steps = chapters.flatMap(({ moves }) => ['## -', ...actions('do', moves)]);
+  return document({ title: '-', ...startOf(opening) }, [...setupOf(opening), ...steps]);
 }
 
 export function writeKeptLesson({ id, title, opening, chapters }: KeptLesson): string {
@@ -70,7 +72,10 @@ export function writeKeptLesson({ id, title, opening, chapters }: KeptLesson): s
     const heading = isRepeated ? t`What would have happened?` : name(chapter.title) || t`Step ${index + 1}`;
     return [`## ${heading}`, ...(settings ? [fenced('step', settings)] : []), ...bodyOf(chapter, result)];
   });
-  return document({ id, title: name(title) || t`Untitled lesson`, lecture: true, ...startOf(opening) }, steps);
+  return document({ id, title: name(title) || t`Untitled lesson`, lecture: true, ...startOf(opening) }, [
+    ...setupOf(opening),
+    ...steps,
+  ]);
 }
 
 function settingsOf({ form, shown, follows, url, moves }: KeptChapter, view: string | undefined): string | null {
@@ -96,8 +101,10 @@ export function layersOf(shown: ShownNote | null): RequestedLayers {
   return Object.fromEntries(SWITCHED_LAYERS.flatMap((layer) => (modeOf(layer) ? [[layer, modeOf(layer)]] : [])));
 }
 
-function bodyOf(chapter: KeptChapter, { recap, commands, tried }: ChapterResult): string[] {
-  const { form, moves, prediction, asked } = chapter;
+function bodyOf(chapter: KeptChapter, result: ChapterResult): string[] {
+  const { form, moves, asked } = chapter;
+  const { recap, commands, tried } = result;
+  const prediction = { ...chapter.prediction, wrong: wrongAnswersOf(chapter, result) };
   const words = paragraphsOf(chapter.words).map(prose);
   const goals = tried && tried.fault === null ? [fenced('goals', yaml(tried.goals))] : [];
   if (asked)
@@ -106,11 +113,15 @@ function bodyOf(chapter: KeptChapter, { recap, commands, tried }: ChapterResult)
       // The question only says "these commands".
       ...(asked.commands ? [fenced('text', withoutFences(asked.commands.trim().split('\n')))] : []),
       form === 'prediction'
-        ? predict(prediction, [asked.answer[0] ?? '', [...asked.answer.slice(1), ofTheClass()].join(' ')], asked)
+        ? predict(
+            prediction,
+            [asked.answer[0] ?? '', [...asked.answer.slice(1), ...ofTheClass(asked)].join(' ')],
+            asked,
+          )
         : prose(asked.answer.join(' ')),
     ];
   if (form === 'prediction')
-    return [...words, predict(prediction, answerOf({ recap, commands })), ...actions('do', moves), ...goals];
+    return [...words, predict(prediction, answerOf(result)), ...actions('do', moves), ...goals];
   if (form === 'exercise')
     return [
       ...(words.length > 0 ? words : [t`Meet the goals with commands of your own.`]),
@@ -129,7 +140,8 @@ function bodyOf(chapter: KeptChapter, { recap, commands, tried }: ChapterResult)
 }
 
 /** A student's experiment repeats their own history, whose tasks and timers are not those of the class. */
-const ofTheClass = (): string => t`This was the result in class. An experiment on your own cluster can differ.`;
+const ofTheClass = ({ setting }: AskedNote): string[] =>
+  setting === MANAGERS_TABLE ? [] : [t`This was the result in class. An experiment on your own cluster can differ.`];
 
 /** The right answer to a chapter's prediction, and its explanation. Without a recap, it is the last line of output. */
 export function answerOf({ recap, commands }: ChapterResult): ChapterResult['recap'] {
@@ -139,6 +151,13 @@ export function answerOf({ recap, commands }: ChapterResult): ChapterResult['rec
     .replaceAll('`', "'")
     .slice(0, MAX_NAME / 2);
   return [printed ? t`It prints \`${printed}\`.` : t`It succeeds without any output.`, ''];
+}
+
+/** The teacher's wrong answers, or else the proposed ones. */
+export function wrongAnswersOf({ prediction, asked, topic }: KeptChapter, result?: ChapterResult): readonly string[] {
+  if (prediction.wrong) return prediction.wrong;
+  if (asked) return wrongAnswersToQuestion(asked);
+  return result ? wrongAnswersToChapter(answerOf(result)[0], topic, result) : [];
 }
 
 /** A line is a paragraph, as far as a step has room for them. */
@@ -152,7 +171,11 @@ function paragraphsOf(words: string): string[] {
 /** The text is literal, except for code in backquotes. */
 const prose = (text: string): string => paragraph(splitCode(text));
 
-function predict({ question, wrong }: Prediction, [lead, rest]: ChapterResult['recap'], asked?: AskedNote): string {
+function predict(
+  { question, wrong }: Required<Prediction>,
+  [lead, rest]: ChapterResult['recap'],
+  asked?: AskedNote,
+): string {
   const right = { say: name(lead), right: true, feedback: rest || lead };
   const answers = wrong
     .map(name)
@@ -160,7 +183,7 @@ function predict({ question, wrong }: Prediction, [lead, rest]: ChapterResult['r
     .map((say) => ({ say }));
   const { about, setting, value, commands } = asked ?? {};
   const experiment = asked && {
-    action: 'latest',
+    ...(setting !== MANAGERS_TABLE && { action: 'latest' }),
     about,
     ...(commands ? { commands, ...(value && { value }) } : { setting, value }),
   };

@@ -1,6 +1,7 @@
 /** Takes a kept lesson as a student does, with pauses that no replay on the Keep screen has had. */
 import { openCluster } from '../../course/challenges/prepare-challenge.ts';
 import { type Lesson, solutionOf } from '../../course/format/lesson.ts';
+import { parseMove } from '../../course/format/move.ts';
 import { clusterStateOf } from '../../course/keep/cluster-state.ts';
 import { StepPlayer } from '../../course/playtest/step-player.ts';
 import { localPlatform } from '../../node/library/local-session.ts';
@@ -15,6 +16,7 @@ export async function playedUpTo(lesson: Lesson, steps: number, pace: Pace = 0):
   const { start, travel, files } = await openCluster(lesson, localPlatform, () => {});
   travel.branch.world.observer = null;
   const player = new StepPlayer(sandboxOf(travel.branch.world, start, files, localPlatform));
+  for (const text of lesson.setup ?? []) await player.playIfPossible(parseMove(text));
   for (const step of lesson.steps.slice(0, steps)) {
     const readingSeconds = typeof pace === 'number' ? pace : (pace[step.title] ?? 0);
     await player.sandbox.runner.driver.advance(player.world.now + Math.round(readingSeconds * 1e6));

@@ -5,7 +5,7 @@ import { type ComponentProps, type JSX, useState } from 'react';
 import { parseMove } from '../../../course/format/move.ts';
 import { type Draft, type DraftChapter, joinTarget, labelsOf } from '../../../course/keep/draft.ts';
 import type { ChapterChange } from '../../../course/keep/edits.ts';
-import { answerOf, type ChapterResult, transcriptOf } from '../../../course/keep/write-lesson.ts';
+import { answerOf, type ChapterResult, transcriptOf, wrongAnswersOf } from '../../../course/keep/write-lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { CommandBlock } from '../../components/command-block.tsx';
 import { card, well } from '../../components/surfaces.ts';
@@ -81,6 +81,7 @@ export function ChapterPage({ draft, chapter, exits }: Props): JSX.Element {
         <PredictionFields
           chapter={chapter}
           right={(asked?.answer ?? (result && answerOf(result)))?.[0] ?? ''}
+          wrong={wrongAnswersOf(chapter, result)}
           onChange={(prediction, field) => change({ prediction }, field)}
         />
       ) : isTicked && form === 'exercise' ? (

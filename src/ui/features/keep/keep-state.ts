@@ -9,7 +9,13 @@ import { i18n } from '#i18n';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { newFileId } from '../../../course/format/lesson-id.ts';
 import { type Draft, type DraftChapter, openingOf, planOf, tickedOf } from '../../../course/keep/draft.ts';
-import { type ChapterChange, chapterIdsOf, type Edit, editedDraft } from '../../../course/keep/edits.ts';
+import {
+  type ChapterChange,
+  chapterIdsOf,
+  type Edit,
+  editedDraft,
+  withWordsOnClients,
+} from '../../../course/keep/edits.ts';
 import { type ChapterResult, writeKeptLesson } from '../../../course/keep/write-lesson.ts';
 import { deepEqual } from '../../../lib/deep-equal.ts';
 import { fnv } from '../../../lib/fnv.ts';
@@ -104,7 +110,7 @@ export function beginKeeping(recapOf: RecapOf): void {
     const date = new Date().toLocaleDateString(i18n.locale, { dateStyle: 'long' });
     kept = { session, title: saved?.title ?? t`Lecture of ${date}`, lesson, isWanted: earlier !== null, recapOf };
     lastField = undefined;
-    const edits = saved?.edits ?? [];
+    const edits = withWordsOnClients(lecture, saved?.edits ?? []);
     const shown = ids.indexOf(saved?.selected ?? '');
     set({ edits, selected: shown >= 0 ? shown : (tickedOf(editedDraft(lecture, '', edits))[0]?.key ?? 0) });
   });

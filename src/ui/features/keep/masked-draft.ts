@@ -10,14 +10,14 @@ export async function maskedDraft(draft: Draft, privateValues: KeptValues): Prom
     title,
     words,
     prediction.question,
-    ...prediction.wrong,
+    ...(prediction.wrong ?? []),
   ]);
   // A value that the teacher has let into the commands must read the same in the words.
   const released = privateValues === 'needed' ? tickedOf(draft).map(({ moves }) => moves) : [];
   const [[title = ''] = [], ...masked] = await maskPrivateValues([[draft.title], ...texts], 'export', released);
   const chapters = draft.chapters.map((chapter, index) => {
     const [title = '', words = '', question = '', ...wrong] = masked[index]!;
-    return { ...chapter, title, words, prediction: { question, wrong } };
+    return { ...chapter, title, words, prediction: { question, ...(chapter.prediction.wrong && { wrong }) } };
   });
   return { title, chapters };
 }

@@ -17,19 +17,20 @@ interface PredictionProps {
   chapter: DraftChapter;
   /** The right answer, as the replay has shown it. */
   right: string;
+  wrong: readonly string[];
   /** `field` names the text that was typed into. */
   onChange(prediction: Prediction, field?: string): void;
 }
 
-export function PredictionFields({ chapter: { prediction }, right, onChange }: PredictionProps): JSX.Element {
-  const { question, wrong } = prediction;
+export function PredictionFields({ chapter: { prediction }, right, wrong, onChange }: PredictionProps): JSX.Element {
+  const { question } = prediction;
   return (
     <fieldset aria-label={t`Prediction`} className="min-w-0 flex-none space-y-1">
       <input
         aria-label={t`Question`}
         maxLength={400}
         value={question}
-        onChange={({ target }) => onChange({ wrong, question: target.value }, 'question')}
+        onChange={({ target }) => onChange({ ...prediction, question: target.value }, 'question')}
         className={`${lineField} w-full font-[650]`}
       />
       <div className={`${ROW} min-h-6`}>

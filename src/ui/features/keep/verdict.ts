@@ -2,6 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { type Draft, type DraftChapter, labelsOf, tickedOf } from '../../../course/keep/draft.ts';
+import { type ChapterResult, wrongAnswersOf } from '../../../course/keep/write-lesson.ts';
 import { LEADER_STATE, type LectureDifference, type TriedGoals } from '../../../protocol/kept-lecture.ts';
 import type { Replayed } from './keep-state.ts';
 
@@ -20,7 +21,7 @@ export function verdictOf(draft: Draft, replayed: Replayed | null, lesson: Lesso
   if (!lesson || !replayed) return { is: 'waiting', text: t`Replaying the lesson…` };
   for (const chapter of ticked) {
     const { key } = chapter;
-    const problem = problemOf(chapter, replayed.chapters.get(key)!.tried);
+    const problem = problemOf(chapter, replayed.chapters.get(key)!);
     if (problem) return { is: 'broken', text: `${nameOf(chapter, ticked)}: ${problem}`, chapter: key };
   }
   if (lesson.steps.length === 0) return { is: 'broken', text: lesson.about };
@@ -48,9 +49,12 @@ function sameText({ unsteady }: Replayed): string {
     : t`The replay ends as your class did.`;
 }
 
-function problemOf({ form, prediction }: DraftChapter, tried: TriedGoals | undefined): string | null {
+function problemOf(chapter: DraftChapter, result: ChapterResult): string | null {
+  const { form, prediction } = chapter;
+  const { tried } = result;
   if (form === 'exercise') return tried?.fault ? triedText(tried) : null;
-  const isIncomplete = prediction.question.trim() === '' || prediction.wrong.every((answer) => answer.trim() === '');
+  const isIncomplete =
+    prediction.question.trim() === '' || wrongAnswersOf(chapter, result).every((answer) => answer.trim() === '');
   return form === 'prediction' && isIncomplete ? t`Write a question and at least one wrong answer.` : null;
 }
 

@@ -6,13 +6,13 @@ import type { JSX } from 'react';
 import { sampleOf } from '../../../diagnosis/what-if/differences.ts';
 import { median, medianIndex } from '../../../lib/statistics.ts';
 import { majorityOf } from '../../../protocol/reachability.ts';
-import { type Inquiry, MAX_MANAGERS, type Question, type Run } from '../../../protocol/what-if.ts';
+import { type Inquiry, MANAGERS_TABLE, MAX_MANAGERS, type Question, type Run } from '../../../protocol/what-if.ts';
 import { Button } from '../../components/button.tsx';
 import type { MenuSection } from '../../components/menu.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { changeInquiry } from '../../state/what-if.ts';
-import { hasOwnWorker } from '../../state/worker-client.ts';
+import { call, hasOwnWorker } from '../../state/worker-client.ts';
 import { roughly } from './answer-words.ts';
 import { ExportButtons, Footer, Header, Headline, Progress, SHEET, Word } from './parts.tsx';
 import { ask, useWork } from './use-work.ts';
@@ -51,6 +51,7 @@ export function ManagersTable({ inquiry, others }: { inquiry: Inquiry; others: r
       cells.push({ ...cell, runs: answer.variants[0]!.runs });
       report([...cells]);
     }
+    if (isWanted()) await noteTable(cells);
     return cells;
   });
   const own = useCluster(({ snapshot }) => snapshot?.quorum?.members.length);
@@ -90,7 +91,7 @@ export function ManagersTable({ inquiry, others }: { inquiry: Inquiry; others: r
             ? verdictOf(cells)
             : work.failure || (work.state === 'running' ? t`Running…` : t`Cancelled.`)
         }
-        rest={t`A leader needs the votes of a majority of all managers, the dead ones included.`}
+        rest={majorityText()}
       />
       <div data-chart className={`${SHEET} overflow-auto px-4 py-1 phone:px-0`}>
         <table className="h-full w-full table-fixed border-separate border-spacing-1.5 text-large phone:border-spacing-1 phone:text-small">
@@ -164,11 +165,41 @@ function CellButton({ cell, onWatch }: { cell: Cell; onWatch(): void }): JSX.Ele
   );
 }
 
+const survived = (cells: readonly Cell[], managers: number): number =>
+  cells.filter((cell) => cell.managers === managers && Number.isFinite(median(waitsOf(cell)))).length;
+
+const isEvenInVain = (cells: readonly Cell[]): boolean =>
+  [2, 4, 6].every((even) => survived(cells, even) <= survived(cells, even - 1));
+
+const majorityText = (): string => t`A leader needs the votes of a majority of all managers, the dead ones included.`;
+
+/** Notes the table in the history, so that it becomes a chapter if the lecture is kept as a lesson. */
+async function noteTable(cells: readonly Cell[]): Promise<void> {
+  const { snapshot, isRecorded } = useCluster.getState();
+  if (!snapshot || isRecorded) return;
+  const failures = upTo(MAX_MANAGERS)
+    .map((managers) => survived(cells, managers))
+    .join(', ');
+  const wrong = [
+    t`Each further manager lets the swarm survive one more failure.`,
+    t`An even number of managers survives one more than the odd number below it.`,
+  ];
+  await call({
+    call: 'note',
+    note: {
+      is: 'asked',
+      actedAt: snapshot.now,
+      setting: MANAGERS_TABLE,
+      title: t`What if there had been 1 to 7 managers when managers were killed?`,
+      answer: [verdictOf(cells), majorityText(), t`The failures that 1 to 7 managers survive: ${failures}.`],
+      wrong: isEvenInVain(cells) ? wrong : [],
+    },
+  });
+}
+
 /** The sentence follows from the runs, like any other answer. */
 function verdictOf(cells: readonly Cell[]): string {
-  const survived = (managers: number): number =>
-    cells.filter((cell) => cell.managers === managers && Number.isFinite(median(waitsOf(cell)))).length;
-  return [2, 4, 6].every((even) => survived(even) <= survived(even - 1))
+  return isEvenInVain(cells)
     ? t`An even number of managers survives no more than the odd number below it.`
     : t`The table shows how many failures each number of managers has survived.`;
 }

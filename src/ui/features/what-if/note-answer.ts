@@ -1,11 +1,11 @@
 /** Notes an answered question in the history, so that it becomes a chapter if the lecture is kept as a lesson. */
 import { actionsIn } from '../../../protocol/repeatable.ts';
-import { COMMANDS, type Inquiry } from '../../../protocol/what-if.ts';
+import { type Answer, COMMANDS, type Inquiry } from '../../../protocol/what-if.ts';
 import { call } from '../../state/worker-client.ts';
-import type { Verdict } from './verdict.ts';
+import { otherOutcomesOf, verdictOf } from './verdict.ts';
 
 /** A question with a cluster or an action of its own is no part of the lecture's history. */
-export async function noteAnswer(inquiry: Inquiry, title: string, { headline, rest }: Verdict): Promise<void> {
+export async function noteAnswer(inquiry: Inquiry, title: string, answer: Answer): Promise<void> {
   const { subject, isPrice, target, setting, value } = inquiry;
   if (subject?.is !== 'history' || isPrice || target) return;
   const { actions } = await call({ call: 'what-if-actions' });
@@ -13,8 +13,10 @@ export async function noteAnswer(inquiry: Inquiry, title: string, { headline, re
   if (!own[0]) return;
   const about = [...new Set(own.toReversed().flatMap(({ effects }) => effects))];
   const change = setting === COMMANDS ? { setting, value, commands: inquiry.commands } : { setting, value };
+  const { headline, rest } = verdictOf(answer);
+  const wrong = otherOutcomesOf(answer);
   await call({
     call: 'note',
-    note: { is: 'asked', actedAt: own[0].until, about, title, answer: [headline, ...rest], ...change },
+    note: { is: 'asked', actedAt: own[0].until, about, title, answer: [headline, ...rest], wrong, ...change },
   });
 }

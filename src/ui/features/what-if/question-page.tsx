@@ -91,7 +91,7 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
       setting: offer?.id ?? inquiry.setting,
       value: timing === 'before' ? choice?.value : timing,
     };
-    if (verdict) void noteAnswer(asked, title, verdict);
+    if (answer && verdict) void noteAnswer(asked, title, answer);
   }, [answer, headline]);
 
   if (inquiry.dots && answer && work.state !== 'running') {

@@ -3,7 +3,7 @@ import { caveatsOf } from '../../../diagnosis/what-if/caveats.ts';
 import { figuresOf, sampledRuns, sampleOf } from '../../../diagnosis/what-if/differences.ts';
 import type { Answer, Run, Variant } from '../../../protocol/what-if.ts';
 import { measureTitle } from './answer-words.ts';
-import { verdictOf } from './verdict.ts';
+import { otherOutcomesOf, verdictOf } from './verdict.ts';
 
 const RUNS = 50;
 const HEALTHY: Run = {
@@ -133,4 +133,12 @@ test('a run without a failure has no figure for noticing one', () => {
   expect([sampleOf(usual.runs, 'noticed'), sampledRuns(changed.runs, 'noticed')]).toEqual([[], [7]]);
   expect(figuresOf(usual.runs[0]!, ['noticed', 'recovered'])).toStrictEqual({ recovered: 27 });
   expect(verdictOf(answer).differences).toEqual([]);
+});
+
+test.each<[string, Partial<Run>, string[]]>([
+  ['a shift', { figures: { recovered: 15 } }, ['All tasks would run about 12 s later.', 'No clear difference.']],
+  ['no difference', {}, ['The swarm would recover clearly sooner.', 'The swarm would recover clearly later.']],
+  ['a loss', { figures: { recovered: 27, lostData: 3 } }, ['No data would be lost.', 'No clear difference.']],
+])('the wrong answers to %s are other outcomes of the same question', (_what, changed, wrong) => {
+  expect(otherOutcomesOf(answerOf({}, () => changed))).toEqual(wrong);
 });

@@ -100,6 +100,24 @@ export function verdictOf(answer: Answer): Verdict {
   return verdict([isHopeless ? t`No clear difference: the swarm recovers in neither case.` : t`No clear difference.`]);
 }
 
+/** Headlines that the same question could have had, and has not. They are the wrong answers of a kept lesson. */
+export function otherOutcomesOf(answer: Answer): string[] {
+  const [unchanged, changed] = answer.variants as [Variant, Variant?];
+  if (!changed) return [];
+  const { headline, rest } = verdictOf(answer);
+  const exchanged = [
+    { ...unchanged, runs: changed.runs },
+    { ...changed, runs: unchanged.runs, broken: [] },
+  ];
+  const isEven = [t`No clear difference.`, t`No clear difference: the swarm recovers in neither case.`].includes(
+    headline,
+  );
+  const others = isEven
+    ? [t`The swarm would recover clearly sooner.`, t`The swarm would recover clearly later.`]
+    : [verdictOf({ ...answer, variants: exchanged }).headline, t`No clear difference.`];
+  return [...new Set(others)].filter((other) => other !== headline && !rest.includes(other));
+}
+
 const isUsual = ({ runs }: Variant, happens: (run: Run) => boolean): boolean =>
   2 * runs.filter(happens).length > runs.length;
 
