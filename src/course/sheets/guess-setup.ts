@@ -26,10 +26,10 @@ const NAMED_NODE =
   /(?:^docker node (?:update|promote|demote|inspect|rm|ps)(?: --(?:pretty|force)| --[\w-]+[ =]\S+)* |node\.hostname ?== ?|docker-machine (?:ssh|env|ip) )([a-z][a-z\d.-]*)(?=$|[ '")])/;
 
 /**
- * `terminals` is the number that the front matter asks for. The first host forms or leads the swarm. `hasFormat1Parts`
- * keeps the simpler guesses that a sheet saved by an old release relies on.
+ * `terminals` is the number that the front matter asks for. The first host forms or leads the swarm. `infersHosts` is the
+ * reading rule `hosts`.
  */
-export function guessSetup(listings: readonly Listing[], terminals: number, hasFormat1Parts = false): SheetSetup {
+export function guessSetup(listings: readonly Listing[], terminals: number, infersHosts: boolean): SheetSetup {
   const segments = listings.flatMap((listing) => listing.segments);
   const commands = segments.filter(({ kind }) => kind === 'command');
   // A sheet that runs `docker-machine create` names its hosts itself, perhaps in a loop up to a variable.
@@ -50,7 +50,7 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
   const promptHosts = distinctHostNames([
     ...numberedHosts(Math.min(terminals, maxMachines)),
     ...commands.map(({ host, command, isAtTerminal }) =>
-      command.includes('docker') || (isAtTerminal && !hasFormat1Parts) ? host : undefined,
+      command.includes('docker') || (isAtTerminal && infersHosts) ? host : undefined,
     ),
   ]);
   const mentionedHosts = commands
@@ -79,7 +79,7 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
   }
   // A host that joins the swarm has not created it.
   const joining = commands.flatMap(({ command, host }) => (isJoin(command) && (sshHostOf(command) ?? host)) || []);
-  const mayLead = (name: string): boolean => hasFormat1Parts || !joining.includes(name);
+  const mayLead = (name: string): boolean => !infersHosts || !joining.includes(name);
   // The clues to the leader, the most reliable first.
   const leader = [
     sshHostOf(init?.command ?? ''),
@@ -94,7 +94,7 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
     ...hosts.toSorted(),
   ]);
   // A sheet that prints a join token is taken to have further hosts, unless it shows its hosts.
-  const printsToken = !hasFormat1Parts && !firstShown && commands.some(({ command }) => command.includes('join-token'));
+  const printsToken = infersHosts && !firstShown && commands.some(({ command }) => command.includes('join-token'));
   const joins = printsToken || commands.some(({ command }) => isJoin(command));
   // If the number of hosts is still unknown, they are filled up to the default.
   const isCountKnown =

@@ -23,7 +23,7 @@ import { ProseGuide } from './prose-guide.ts';
 import { hostsInProse, type NamedHosts } from './prose-hosts.ts';
 import { commandSegment, type Segment } from './read-code.ts';
 import type { Listing } from './read-prose.ts';
-import type { Role, SheetDocument, SheetSetup } from './sheet.ts';
+import type { Role, SheetSetup } from './sheet.ts';
 
 const JOIN_COMMAND = 'docker swarm join --token <token> <manager-ip>:2377';
 const LISTS_CONTAINERS = /^docker (ps|container (ls|ps))\b/;
@@ -45,7 +45,6 @@ export class HostAssignment {
   /** The role that the text gives a join, by `joinKey`. It wins over what the token suggests. */
   readonly statedRoles = new Map<string, Role>();
   readonly #guide: ProseGuide;
-  /** False for a saved sheet whose corrections and ticks refer to the parts of an earlier release. */
   readonly #followsProse: boolean;
   readonly #tokens: ReadonlyMap<string, Role>;
   readonly #members = new Map<string, Role>();
@@ -58,7 +57,7 @@ export class HostAssignment {
   readonly #addresses: string[] = [];
   #hasMachines: boolean;
   readonly #isLaptop: boolean;
-  readonly #hasFormat1Parts: boolean;
+  readonly #infersHosts: boolean;
   #leader: string;
   /** The terminal in which the swarm was created. */
   #formedFrom: string | undefined;
@@ -74,10 +73,10 @@ export class HostAssignment {
     listings: readonly Listing[],
     setup: SheetSetup,
     tokens: ReadonlyMap<string, Role>,
-    { hasFormat1Parts, hasFormat2Parts }: Pick<SheetDocument, 'hasFormat1Parts' | 'hasFormat2Parts'>,
+    { infersHosts, followsProse }: { infersHosts: boolean; followsProse: boolean },
   ) {
-    this.#hasFormat1Parts = hasFormat1Parts === true;
-    this.#followsProse = !hasFormat1Parts && !hasFormat2Parts;
+    this.#infersHosts = infersHosts;
+    this.#followsProse = followsProse;
     this.hosts = [...setup.hosts];
     const swarm = { hosts: this.hosts, members: this.#members, leader: (): string => this.#leader };
     this.#guide = new ProseGuide(swarm, /* isMuted */ !this.#followsProse);
@@ -194,7 +193,7 @@ export class HostAssignment {
     if (targetsRemoteWorker && needsManager(command) && !showsNotManagerError)
       return this.#redirected(segment, this.#leader, t`Added, because the next command needs a manager.`);
     const advertised = this.#hostNamed(ADVERTISED_MACHINE.exec(command)?.[1]);
-    if (advertised && isInit(command) && daemon === LAPTOP.name && !this.#hasFormat1Parts) {
+    if (advertised && isInit(command) && daemon === LAPTOP.name && this.#infersHosts) {
       this.daemons.set(command, advertised);
       this.#trackMembership(command, advertised);
       return this.#redirected(segment, advertised, t`Added, because the next command is meant for this machine.`);

@@ -91,8 +91,8 @@ function markersAsPrompts(lines: readonly string[]): string[] {
 
 /**
  * Returns the segments of a code block. `lead` is the prose in front of it. The fence's attributes decide first, then
- * whether the text looks like a file; all else is a transcript. `readsMarkers` is false for sheets saved by old
- * releases, which did not recognise a command behind a marker such as `↳`.
+ * whether the text looks like a file; all else is a transcript. With `readsMarkers`, a command can
+ * follow a marker such as `↳`.
  */
 export function readCode({ info, text }: Fence, lead: string, readsMarkers: boolean): Segment[] {
   const file = (path?: string): Segment[] => [{ kind: 'file', text, command: '', path }];

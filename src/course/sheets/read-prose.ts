@@ -35,7 +35,7 @@ export interface PageContext {
   page: number;
   /** The address against which the page's pictures are resolved, unless it is the sheet's own. */
   location: string | undefined;
-  /** Whether a command may follow a marker such as `↳`. False for sheets saved by old releases. */
+  /** Whether a command may follow a marker such as `↳`. */
   readsMarkers: boolean;
 }
 

@@ -13,14 +13,15 @@ import { nameFiles } from './name-files.ts';
 import { HostAssignment } from './place-commands.ts';
 import { type Listing, ProseReader } from './read-prose.ts';
 import { moveRemoteCommands } from './remote-commands.ts';
-import type { Sheet, SheetBlock, SheetDocument, SheetPart } from './sheet.ts';
+import type { ReadingRule, Sheet, SheetBlock, SheetDocument, SheetPart } from './sheet.ts';
 
 /** Matches the name that a command or a stack file gives to a container or service. */
 const GIVEN_NAME = /(?<=(?:--name[ =]|container_name: )["']?)[\w.-]+|(?<=^ {0,16})[\w-]+(?=: *$)/gm;
 
 /** Parses all pages, and applies the user's corrections. Throws `BadLesson`. */
 export function readSheet(document: SheetDocument): Sheet {
-  const pages = readPages(document);
+  const follows = (rule: ReadingRule): boolean => !document.skippedRules?.includes(rule);
+  const pages = readPages(document, follows('markers'));
   const body = pages.map((page) => page.body).join('\n');
   if (body.trim() === '') throw new BadLesson(t`This sheet is empty.`);
   const listings = pages.flatMap(({ reader }) => reader.listings);
@@ -30,20 +31,17 @@ export function readSheet(document: SheetDocument): Sheet {
   );
   const steps = listings.filter(({ inline }) => !(inline && hasBlocks));
   const segments = steps.flatMap((listing) => listing.segments);
-  // `hasFormat1Parts` marks a sheet saved by an old release, which is read without the newer rules.
-  if (!document.hasFormat1Parts) moveRemoteCommands(segments);
+  if (follows('markers')) moveRemoteCommands(segments);
   rewriteContainerShells(segments);
   nameFiles(segments);
   disableCommandPatterns(segments);
   const tokens = tokenRoles(segments);
-  if (!document.hasFormat1Parts) correctHostTypos(segments);
-  const guess = guessSetup(steps, Math.max(...pages.map(({ terminals }) => terminals)), document.hasFormat1Parts);
-  const { hosts, defaultHost, roles, statedRoles, managers, daemons } = new HostAssignment(
-    steps,
-    guess,
-    tokens,
-    document,
-  );
+  if (follows('hosts')) correctHostTypos(segments);
+  const guess = guessSetup(steps, Math.max(...pages.map(({ terminals }) => terminals)), follows('hosts'));
+  const { hosts, defaultHost, roles, statedRoles, managers, daemons } = new HostAssignment(steps, guess, tokens, {
+    infersHosts: follows('hosts'),
+    followsProse: follows('prose'),
+  });
 
   // The user's choice of hosts wins, then the cluster that already runs, then the guess. Hosts correspond by position.
   const setup =
@@ -101,20 +99,20 @@ interface ReadPage {
 }
 
 /** Splits off the front matter, unless it has sentences. It is then ordinary text between two horizontal rules. */
-function splitPage(source: string, hasFormat1Parts = false): { front: string; body: string } {
+function splitPage(source: string, readsMarkers: boolean): { front: string; body: string } {
   const split = splitFrontMatter(source);
   const sentences = split.front.split('\n').filter((line) => /^(?![\w."'-]+ *[:=])[^\s#[\]{}-]/.test(line));
-  return hasFormat1Parts || sentences.length < 2 ? split : splitFrontMatter(`<!-- -->\n\n${source}`);
+  return !readsMarkers || sentences.length < 2 ? split : splitFrontMatter(`<!-- -->\n\n${source}`);
 }
 
-function readPages(document: SheetDocument): ReadPage[] {
+function readPages(document: SheetDocument, readsMarkers: boolean): ReadPage[] {
   const all = [document, ...(document.pages ?? [])];
   if (all.reduce((length, { source }) => length + source.length, 0) > MAX_LESSON)
     throw new BadLesson(t`This file is too large.`);
   return all.map(({ source, location, title: given }, page) => {
     if (source.includes('\0')) throw new BadLesson(t`This file is not text.`);
-    const { front, body } = splitPage(source, document.hasFormat1Parts);
-    const reader = new ProseReader(body, { page, location, readsMarkers: !document.hasFormat1Parts });
+    const { front, body } = splitPage(source, readsMarkers);
+    const reader = new ProseReader(body, { page, location, readsMarkers });
     const frontMatterTitle = /^title *[:=](.*)/m
       .exec(front)?.[1]
       ?.trim()

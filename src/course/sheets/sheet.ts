@@ -96,6 +96,18 @@ export interface SheetPage {
   title?: string;
 }
 
+/** The rules of reading that change which parts a sheet has. Saved sheets hold these names. */
+export const READING_RULES = [
+  /** Commands stand behind markers and in `ssh HOST …`, and a front matter with sentences is text. */
+  'markers',
+  /** Hosts are also guessed from terminals, joins, tokens and advertised addresses, and their typos are corrected. */
+  'hosts',
+  /** The text above a block says where its commands run. */
+  'prose',
+] as const;
+
+export type ReadingRule = (typeof READING_RULES)[number];
+
 /** A sheet with all that the user has added to it. This is saved and shared. */
 export interface SheetDocument {
   /** The text of the first page. */
@@ -109,10 +121,8 @@ export interface SheetDocument {
   setup?: SheetSetup;
   /** The setup of the cluster that was running when the last page was added. It only gains hosts. */
   begun?: SheetSetup;
-  /** Set if saved by format 1, whose part ids skip the commands behind markers, and which added fewer joins. */
-  hasFormat1Parts?: true;
-  /** Set if saved by format 2, which divided a block into other parts because it read less of the text above it. */
-  hasFormat2Parts?: true;
+  /** The rules that it is read without, because its corrections and ticks name the parts that it then has. */
+  skippedRules?: readonly ReadingRule[];
   /** The user's corrections, by the id of their part. */
   corrections: Readonly<Record<string, Partial<Omit<SheetPart, 'id'>>>>;
   /** The user's own values, by the `key` of their piece. */

@@ -23,14 +23,13 @@ export function revisedSheet<Result>(
     ...latestPages,
     ...(current.pages ?? []).filter((page) => !latestPages.some((one) => one.location === page.location)),
   ];
-  const { hasFormat1Parts, hasFormat2Parts } = Object.keys(corrections).length > 0 ? latest : current;
+  const { skippedRules } = Object.keys(corrections).length > 0 ? latest : current;
   const revised = {
     ...current,
     source,
     location,
     title,
-    hasFormat1Parts,
-    hasFormat2Parts,
+    skippedRules,
     pages: pages.length > 0 ? pages : undefined,
   };
   const [before, after] = [partsOf(current), partsOf(revised)];

@@ -17,7 +17,7 @@ test('the corrections and ticks of format 1 stay on their blocks', () => {
 test('any other sheet gets the commands behind markers', () => {
   expect(partsOf(1, {})).toEqual(['1.1 docker info', '2.1 docker node lss']);
   expect(partsOf(2, { '2.1': { text: 'echo' } }, true)).toEqual(['1.1 docker info', '2.1 echo']);
-  expect(() => partsOf(4, {})).toThrow('newer version');
+  expect(() => partsOf(5, {})).toThrow('newer version');
 });
 
 test('the corrections of format 2 stay on their parts, also when it is saved again', () => {
@@ -29,6 +29,8 @@ test('the corrections of format 2 stay on their parts, also when it is saved aga
     { host: 'node2', text: 'docker node ls -q' },
   ];
   expect(lastParts(saved)).toMatchObject(corrected);
+  const savedAgain = JSON.parse(readFileSync('src/testing/testdata/saved-sheets/skipped-rules.json', 'utf8'));
+  expect(lastParts(savedAgain)).toMatchObject(corrected);
   expect(
     lastParts({ ...saved, swarmscopeSheet: 2, document: { ...saved.document, hasFormat2Parts: undefined } }),
   ).toMatchObject(corrected);
@@ -38,4 +40,20 @@ test('the corrections of format 2 stay on their parts, also when it is saved aga
     document: { source: saved.document.source, corrections: {}, values: {} },
   };
   expect(lastParts(uncorrected)).toMatchObject([{ host: 'node2', text: 'docker ps\ndocker node ls' }]);
+});
+
+test('every format becomes today’s, which names the rules that the sheet is read without', () => {
+  const read = (swarmscopeSheet, marks) =>
+    readSavedSheet({ swarmscopeSheet, address: '', document: { source, corrections: {}, values: {}, ...marks } }, true);
+  const document = { source, corrections: {}, values: {} };
+  const [first, second] = [['markers', 'hosts', 'prose'], ['prose']].map((skippedRules) => ({
+    swarmscopeSheet: 4,
+    address: '',
+    document: { ...document, skippedRules },
+  }));
+  // Format 2 and 3 have marked the sheets that they took over.
+  const ofFirst = [read(1, {}), read(2, { hasFormat1Parts: true }), read(3, { hasFormat1Parts: true })];
+  expect(ofFirst).toEqual([first, first, first]);
+  expect([read(2, {}), read(3, { hasFormat2Parts: true })]).toEqual([second, second]);
+  expect([read(3, {}).document, readSavedSheet(first)]).toEqual([document, first]);
 });

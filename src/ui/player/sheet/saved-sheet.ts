@@ -1,10 +1,10 @@
 /** Defines and validates the format in which autosaves, links and session files hold a lab sheet. All are untrusted. */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
-import type { SheetDocument } from '../../../course/sheets/sheet.ts';
+import { READING_RULES, type ReadingRule, type SheetDocument } from '../../../course/sheets/sheet.ts';
 import { MAX_PAGES } from '../../../course/sheets/tutorial-pages.ts';
 
-export const SHEET_FORMAT = 3;
+export const SHEET_FORMAT = 4;
 
 export interface SavedSheet {
   swarmscopeSheet: typeof SHEET_FORMAT;
@@ -24,7 +24,7 @@ const setup = v.optional(v.object({ start: v.picklist(['hosts', 'swarm', 'laptop
 const location = v.pipe(v.string(), v.url(), v.regex(/^(https?|file):/));
 const title = v.optional(v.string());
 const schema = v.object({
-  swarmscopeSheet: v.picklist([1, 2, SHEET_FORMAT]),
+  swarmscopeSheet: v.picklist([1, 2, 3, SHEET_FORMAT]),
   address: v.union([v.literal(''), v.pipe(v.string(), v.url(), v.regex(/^https?:/))]),
   document: v.object({
     source: v.string(),
@@ -33,6 +33,7 @@ const schema = v.object({
     pages: v.optional(v.pipe(v.array(v.object({ location, source: v.string(), title })), v.maxLength(MAX_PAGES))),
     setup,
     begun: setup,
+    skippedRules: v.optional(v.array(v.picklist(READING_RULES))),
     hasFormat1Parts: v.optional(v.literal(true)),
     hasFormat2Parts: v.optional(v.literal(true)),
     corrections: v.record(v.string(), v.partial(correction)),
@@ -48,18 +49,26 @@ export function readSavedSheet(saved: unknown, hasResults = false): SavedSheet {
   return migrate(output, hasResults);
 }
 
-/** Corrections and results refer to parts by position, so an earlier format that has any keeps its division into parts. */
+/** The rules of reading that each earlier format did not have yet. */
+const MISSING_RULES: Partial<Record<number, readonly ReadingRule[]>> = {
+  1: ['markers', 'hosts', 'prose'],
+  2: ['prose'],
+};
+
+/**
+ * Gives a sheet of any release today's shape. No other code knows an earlier one. Corrections and results refer to parts
+ * by position, so a sheet that has any is still read as its release did.
+ */
 function migrate(
   { swarmscopeSheet, address, document }: v.InferOutput<typeof schema>,
   hasResults: boolean,
 ): SavedSheet {
-  const keepsParts = swarmscopeSheet < SHEET_FORMAT && (hasResults || Object.keys(document.corrections).length > 0);
-  const flag = swarmscopeSheet === 1 ? 'hasFormat1Parts' : 'hasFormat2Parts';
-  return {
-    swarmscopeSheet: SHEET_FORMAT,
-    address,
-    document: keepsParts ? { ...document, [flag]: true } : document,
-  };
+  // Formats 2 and 3 flagged the sheets that they had taken over.
+  const { hasFormat1Parts, hasFormat2Parts, ...rest } = document;
+  const isInUse = hasResults || Object.keys(document.corrections).length > 0;
+  const dividedBy = hasFormat1Parts ? 1 : hasFormat2Parts ? 2 : isInUse ? swarmscopeSheet : SHEET_FORMAT;
+  const skippedRules = MISSING_RULES[dividedBy];
+  return { swarmscopeSheet: SHEET_FORMAT, address, document: { ...rest, ...(skippedRules && { skippedRules }) } };
 }
 
 /** Strips what may be secret: the values that the user has entered, and the query of the sheet's URL. */

@@ -126,7 +126,7 @@ export async function restartSheet(saved: SavedSheet): Promise<void> {
 /** Starts a sheet on new hosts, in a new entry of the browser's history. Rejects with a message for the user. */
 async function beginSheet(saved: SavedSheet, moment?: string): Promise<void> {
   const keepsParts = Object.keys(saved.document.corrections).length > 0;
-  const newParts = !keepsParts && { hasFormat1Parts: undefined, hasFormat2Parts: undefined };
+  const newParts = !keepsParts && { skippedRules: undefined };
   // Clears the placeholders' values, because one from another cluster, such as a container's id, would be wrong.
   const open = parseSheet({
     ...saved,
