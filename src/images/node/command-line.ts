@@ -1,0 +1,51 @@
+/** Reads the command line of `node`, and the scripts of `package.json` that consist only of such commands. */
+import type { Start } from './bridge.ts';
+
+export interface NodeCommand extends Pick<Start, 'main' | 'args' | 'options'> {
+  /** Further variables, as `NAME=VALUE`. */
+  env: string[];
+}
+
+const SHORT: Readonly<Record<string, string>> = {
+  '-e': '--eval',
+  '-p': '--print',
+  '-pe': '--print',
+  '-r': '--require',
+};
+const TAKES_VALUE = /^--(eval|print|require|import|env-file(-if-exists)?|input-type)$/;
+/** These change nothing that can be seen here. */
+const WITHOUT_EFFECT =
+  /^--(max[-_](old|semi)[-_]space[-_]size=.*|inspect(=.*)?|enable-source-maps|no-(warnings|deprecation)|trace-.*|experimental-(modules|fetch|json-modules)|dns-result-order=.*|harmony)$/;
+
+/** Takes the words after `node`. Returns null without a program, and for an option that is not simulated. */
+export function nodeCommandOf(words: readonly string[], resolve: (path: string) => string): NodeCommand | null {
+  const args = [...words];
+  const options: string[] = [];
+  let main: NodeCommand['main'] | undefined;
+  while (args[0]?.startsWith('-')) {
+    const word = args.shift()!;
+    if (word === '--') break;
+    if (WITHOUT_EFFECT.test(word)) continue;
+    const [name = '', joined] = (SHORT[word] ?? word).split(/=(.*)/s);
+    const value = TAKES_VALUE.test(name) ? (joined ?? args.shift()) : undefined;
+    if (value === undefined) return null;
+    if (name === '--eval' || name === '--print') main = { source: value, prints: name === '--print' };
+    else options.push(`${name}=${value}`);
+  }
+  if (!main && args.length === 0) return null;
+  return { main: main ?? { file: resolve(args.shift()!) }, args, options, env: [] };
+}
+
+const WORD = /(?:[^\s'"]|'[^']*'|"[^"]*")+/g;
+
+/** Splits a script into the words of commands that are joined by `&&`. Returns null if it needs more of a shell. */
+export function simpleCommandsOf(script: string): string[][] | null {
+  const commands: string[][] = [[]];
+  for (const word of script.match(WORD) ?? []) {
+    if (word === '&&') commands.push([]);
+    else if (/[$`\\]/.test(word.replace(/'[^']*'/g, '')) || /[|&;<>()*]/.test(word.replace(/'[^']*'|"[^"]*"/g, '')))
+      return null;
+    else commands.at(-1)!.push(word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'));
+  }
+  return commands.some((words) => words.length === 0) ? null : commands;
+}

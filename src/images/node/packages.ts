@@ -1,0 +1,91 @@
+/**
+ * Which packages a container has installed. Simplified: `npm install` downloads nothing, needs no lock file, and leaves
+ * only a `package.json` for each package. Its version is the range that was asked for.
+ */
+import { type ContainerFiles, parentOf } from '../../engine/runtime/container-files.ts';
+import type { ProgramContext } from '../../engine/runtime/program.ts';
+import { ownValue } from '../../lib/go-template/own-value.ts';
+import { isRecord } from '../../protocol/is-record.ts';
+import { baseName } from '../catalogue/image-tools.ts';
+import { jsonObject } from '../servers/http-server.ts';
+
+export type Place = Pick<ProgramContext, 'image' | 'files'> & {
+  readonly config: Pick<ProgramContext['config'], 'env' | 'mounts'>;
+};
+
+type Ranges = Record<string, string>;
+
+/** Every simulated installation leaves this file. */
+const RECEIPT = 'node_modules/.package-lock.json';
+const INSTALLS = /^((npm|pnpm) (i|install|ci|clean-install|add)|yarn( install| add)?)$/;
+const INSTALL_STEP = /\b(p?npm (\S+ )*(i|install|ci)|yarn)\b(?!.* (-g|--global|global)\b)/;
+const OMITS_DEVELOPMENT = /^--(omit=dev|prod(uction)?(=true)?|only=prod(uction)?)$/;
+const NAME = /^(@[\w.-]+\/)?\w[\w.-]*$/;
+/** Programs often use these without listing them, which works because Express depends on them. */
+const WITH_EXPRESS = 'body-parser cookie debug escape-html http-errors mime-types ms qs serve-static statuses'.split(
+  ' ',
+);
+
+/** Returns undefined if the folder has no `package.json`, and null if that is not valid. */
+export function manifestIn(files: ContainerFiles, folder: string): Record<string, unknown> | null | undefined {
+  const text = files.read(`${folder}/package.json`);
+  return text === null ? undefined : jsonObject(text.replace(/^\ufeff/, ''));
+}
+
+/** Returns the fields of an object whose values are texts. */
+export function textsOf(value: unknown): Ranges {
+  const entries = Object.entries(isRecord(value) ? value : {});
+  return Object.fromEntries(entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
+}
+
+/** Carries out a command if it installs local packages. Returns the error with which a real one would fail. */
+export function installPackages({ files, config }: Omit<Place, 'image'>, words: readonly string[]): string | null {
+  const [tool = '', ...args] = words
+    .join('\0')
+    .replace(/\0(--prefix|--omit|--only|--cwd)\0/g, '\0$1=')
+    .split('\0');
+  const [verb, ...named] = args.filter((word) => !word.startsWith('-'));
+  if (
+    !INSTALLS.test([baseName(tool), verb].join(' ').trim()) ||
+    args.some((word) => /^(-g|--global|-v|--version)$/.test(word))
+  )
+    return null;
+  const folder = files.resolve(args.find((word) => /^--(prefix|cwd)=/.test(word))?.split('=')[1] ?? '.');
+  const manifest = manifestIn(files, folder);
+  if (manifest === null)
+    return `npm error code EJSONPARSE\nnpm error JSON.parse ${folder}/package.json is not valid JSON\n`;
+  const isProduction = args.some((word) => OMITS_DEVELOPMENT.test(word)) || config.env.includes('NODE_ENV=production');
+  const wanted = {
+    ...(!isProduction && textsOf(manifest?.devDependencies)),
+    ...textsOf(manifest?.optionalDependencies),
+    ...textsOf(manifest?.dependencies),
+    ...Object.fromEntries(named.map((word) => word.split(/(?<=.)@/)).map(([name, range = 'latest']) => [name, range])),
+  };
+  for (const [name, version] of Object.entries(withDependencies(wanted))) {
+    if (!NAME.test(name)) continue;
+    files.makeFolder(`${folder}/node_modules/${name}`, true);
+    files.write(`${folder}/node_modules/${name}/package.json`, `${JSON.stringify({ name, version })}\n`);
+  }
+  files.makeFolder(`${folder}/node_modules`, true);
+  files.write(`${folder}/${RECEIPT}`, '{}\n');
+  return null;
+}
+
+function withDependencies(wanted: Ranges): Ranges {
+  return { ...(wanted.express && Object.fromEntries(WITH_EXPRESS.map((name) => [name, 'latest']))), ...wanted };
+}
+
+/** Returns the version of the package that the code in a folder would find, or null. */
+export function installedVersion({ image, files }: Place, name: string, folder: string): string | null {
+  if (!NAME.test(name)) return null;
+  // A step that the simulated shell could not follow is assumed to have installed what is listed.
+  const isAssumed =
+    image?.history?.some(({ createdBy }) => !createdBy.includes('#(nop)') && INSTALL_STEP.test(createdBy)) &&
+    !Object.keys(image.files ?? {}).some((path) => path.endsWith(RECEIPT));
+  for (let above = files.resolve(folder); ; above = parentOf(above)) {
+    const version =
+      textsOf(manifestIn(files, `${above}/node_modules/${name}`)).version ??
+      (isAssumed ? ownValue(withDependencies(textsOf(manifestIn(files, above)?.dependencies)), name) : undefined);
+    if (version !== undefined || above === '/') return version ?? null;
+  }
+}

@@ -1,0 +1,174 @@
+/** Decides whether a command runs the user's JavaScript, or else why a stand-in has to play it. */
+import type { Image } from '../../engine/runtime/container.ts';
+import { ContainerFiles, NO_MOUNTS, parentOf } from '../../engine/runtime/container-files.ts';
+import { ownValue } from '../../lib/go-template/own-value.ts';
+import type { StandInReason } from '../../protocol/stand-in-reason.ts';
+import { baseName } from '../catalogue/image-tools.ts';
+import { originOf } from '../catalogue/metadata.ts';
+import { PACKAGES } from './bridge.ts';
+import { type NodeCommand, nodeCommandOf, simpleCommandsOf } from './command-line.ts';
+import { installedVersion, manifestIn, type Place, textsOf } from './packages.ts';
+
+/** A step of a process: a program to run, the words of npm, or its failure. */
+export type PlanStep = NodeCommand | { prints: string } | { fails: string; code: number };
+
+export interface Plan {
+  /** Each runs if the one before it has succeeded. */
+  steps: PlanStep[];
+  /** What has started Node.js, which is then not the container's first process. */
+  parent: 'npm' | 'init' | null;
+}
+
+const INIT = /^(tini|dumb-init)$/;
+const NPM_SCRIPT =
+  /^(?:npm (?:run(?:-script)? (\S+)|(start|test))|yarn (?:run )?(?!install$|add |global )(\S+))(?: |$)/;
+/** Steps that may leave files which the simulated build does not have. */
+const GENERATES = /\b(npm run|yarn (run )?build|pnpm|npx|tsc|git|curl|wget|tar|unzip|make|node)\b(?![:/])|--from=/;
+const IMPORT = /(?:\brequire\s*\(|\bimport\s*\(?|\bfrom)\s*(['"`])([^'"`\s]+)\1/g;
+const COMMENT = /^\s*\/\/.*|^\s*\/\*[\s\S]*?\*\//gm;
+/** Ends scripts that call each other. */
+const MOST_NESTED_SCRIPTS = 4;
+
+export function planOf(place: Place, argv: readonly string[]): Plan | StandInReason {
+  if (!hasNode(place.image)) return { is: 'language' };
+  const isUnderInit = INIT.test(baseName(argv[0] ?? ''));
+  const words = isUnderInit ? argv.slice(argv.findIndex((word, at) => at > 0 && !word.startsWith('-'))) : argv;
+  const steps = stepsOf(place, words, [], 0);
+  if (!Array.isArray(steps)) return steps;
+  return { steps, parent: /^(npm|yarn)$/.test(baseName(words[0]!)) ? 'npm' : isUnderInit ? 'init' : null };
+}
+
+/** Returns null if the command runs. */
+export function whyStandIn(place: Place, argv: readonly string[]): StandInReason | null {
+  const plan = planOf(place, argv);
+  return 'is' in plan ? plan : null;
+}
+
+/** Judges an image by its own command. Behind a shell or a script, that is the last line which starts Node.js. */
+export function standInReasonOf(image: Image): StandInReason | null {
+  const config = { env: [...(image.env ?? [])], mounts: [], workingDir: image.workingDir ?? '' };
+  const files = new ContainerFiles({ config, files: { ...image.files }, createdAt: 0 }, NO_MOUNTS, 0, () => ({}));
+  const argv = [...image.entrypoint, ...image.command];
+  const start = argv.findIndex((word) => /^(node|npm|yarn)$/.test(baseName(word)));
+  if (start >= 0) return whyStandIn({ image, files, config }, argv.slice(start));
+  const scripts = argv.map((word) => files.read(word) ?? files.read(`/usr/local/bin/${word}`) ?? word).join('\n');
+  const line = scripts
+    .replace(/^\s*#.*/gm, '')
+    .match(/(?<![\w./-])(node|npm|yarn) [^\n;&|<>]*/g)
+    ?.at(-1);
+  const words =
+    line && !argv.some((word) => /\.[cm]?js$/.test(word) && !word.includes(' ')) ? line.match(/[^\s'"]+/g)! : null;
+  return whyStandIn({ image, files, config }, words ?? (image.command.length > 0 ? image.command : image.entrypoint));
+}
+
+function hasNode(image: Image | null): boolean {
+  if (!image) return false;
+  return (
+    originOf(image).repository === 'node' ||
+    Boolean(image.history?.some(({ createdBy }) => / nodejs\b/.test(createdBy)))
+  );
+}
+
+function stepsOf(place: Place, argv: readonly string[], env: string[], depth: number): PlanStep[] | StandInReason {
+  const [path = '', ...args] = argv;
+  const name = baseName(path);
+  const unknown = { is: 'command', command: argv.join(' ') } as const;
+  if (depth > 0 && (name === 'cross-env' || /^\w+=/.test(path)))
+    return stepsOf(place, args, name === 'cross-env' ? env : [...env, path], depth);
+  if (depth > 0 && name === 'echo') return [{ prints: `${args.join(' ')}\n` }];
+  const script = NPM_SCRIPT.exec([name, ...args.filter((word) => !word.startsWith('-'))].join(' '));
+  if (script && depth < MOST_NESTED_SCRIPTS) {
+    const passed = args.includes('--') ? args.slice(args.indexOf('--') + 1) : [];
+    return scriptSteps(place, (script[1] ?? script[2] ?? script[3])!, passed, env, depth + 1);
+  }
+  // The image's entry point puts `node` before a file that is no program.
+  const isSource = /\.[cm]?js$/.test(name) || /^#!.*\bnode\b/.test(place.files.read(path) ?? '');
+  if (!isSource && !/^node(js)?$/.test(name)) return unknown;
+  const command = nodeCommandOf(isSource ? argv : args, (file) => place.files.resolve(file));
+  return command ? (obstacleTo(place, command) ?? [{ ...command, env }]) : unknown;
+}
+
+function scriptSteps(
+  place: Place,
+  name: string,
+  args: string[],
+  outer: string[],
+  depth: number,
+): PlanStep[] | StandInReason {
+  const folder = place.files.resolve('.');
+  const file = place.files.resolve('package.json');
+  const manifest = manifestIn(place.files, folder);
+  if (manifest === null) return [failure('code EJSONPARSE', `JSON.parse ${file} is not valid JSON`)];
+  if (!manifest) {
+    const reason = `enoent Could not read package.json: Error: ENOENT: no such file or directory, open '${file}'`;
+    return mayExist(place, file) ? { is: 'missing-file', file } : [{ ...failure('code ENOENT', reason), code: 254 }];
+  }
+  const scripts = { ...(place.files.stat('server.js') && { start: 'node server.js' }), ...textsOf(manifest.scripts) };
+  if (!Object.hasOwn(scripts, name)) return [failure(`Missing script: "${name}"`)];
+  const { name: project, version } = textsOf(manifest);
+  const steps: PlanStep[] = [];
+  for (const event of [`pre${name}`, name, `post${name}`]) {
+    const script = ownValue(scripts, event);
+    if (!script) continue;
+    const commands = simpleCommandsOf(script);
+    if (!commands) return { is: 'command', command: script };
+    if (event === name) commands.at(-1)!.push(...args);
+    steps.push({ prints: `\n> ${project && version ? `${project}@${version} ` : ''}${event}\n> ${script}\n\n` });
+    const variables = Object.entries({ lifecycle_event: event, package_name: project, package_version: version });
+    const env = [...outer, ...variables.flatMap(([key, value]) => (value ? `npm_${key}=${value}` : []))];
+    for (const words of commands) {
+      const more = stepsOf(place, words, env, depth);
+      if (!Array.isArray(more)) return more;
+      steps.push(...more);
+    }
+  }
+  return steps;
+}
+
+const failure = (...lines: string[]) => ({ fails: lines.map((line) => `npm error ${line}\n`).join(''), code: 1 });
+
+/** Follows the imports. A file or a package that is certainly missing is the user's error, which running will show. */
+function obstacleTo(place: Place, { main, options }: NodeCommand): StandInReason | null {
+  const { files } = place;
+  const folder = files.resolve('.');
+  const preloads = options.flatMap((option) => /^--(?:require|import)=(.*)/.exec(option)?.[1] ?? []);
+  const first = 'file' in main ? [main.file] : importsOf(main.source);
+  const open = [...preloads, ...first].map((specifier) => ({ specifier, folder }));
+  const seen = new Set<string>();
+  for (const { specifier, folder } of open) {
+    if (!/^[./]/.test(specifier)) {
+      const [name] = /^(@[^/]*\/)?[^/]*/.exec(specifier)!;
+      if (!PACKAGES.includes(name) && installedVersion(place, name, folder) !== null && !SHADOWED.test(name))
+        return { is: 'package', name };
+      continue;
+    }
+    const path = files.resolve(specifier.startsWith('/') ? specifier : `${folder}/${specifier}`);
+    const entry = textsOf(manifestIn(files, path)).main ?? 'index.js';
+    const candidates = [path, `${path}.js`, `${path}.json`, `${path}/${entry}`, `${path}/${entry}.js`];
+    const file = candidates.find((candidate) => files.read(candidate) !== null);
+    if (!file && 'file' in main && specifier === main.file && mayExist(place, path))
+      return { is: 'missing-file', file: path };
+    if (!file || seen.has(files.resolve(file))) continue;
+    if (/\.[cm]?tsx?$/.test(file)) return { is: 'language' };
+    seen.add(files.resolve(file));
+    open.push(...importsOf(files.read(file)!).map((next) => ({ specifier: next, folder: parentOf(file) })));
+  }
+  return null;
+}
+
+/** Beginners install these, but Node.js prefers its own. */
+const SHADOWED = /^(crypto|events|fs|https?|os|path|querystring|url|util)$/;
+
+const importsOf = (source: string): string[] =>
+  Array.from(source.replace(COMMENT, '').matchAll(IMPORT), (match) => match[2]!);
+
+/** An imported stack gets an empty folder for each host path that it did not bring along. */
+function mayExist({ image, config, files }: Place, path: string): boolean {
+  const isInEmptyMount = config.mounts.some(
+    ({ target }) => `${path}/`.startsWith(`${target}/`) && files.list(target)?.length === 0,
+  );
+  const isGenerated = image?.history?.some(
+    ({ createdBy }) => !/\b(CMD|ENTRYPOINT|HEALTHCHECK|USER|--chown)\b/.test(createdBy) && GENERATES.test(createdBy),
+  );
+  return (isInEmptyMount && !image?.history) || Boolean(isGenerated);
+}
