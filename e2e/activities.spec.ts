@@ -232,7 +232,7 @@ test('at the limit of its history, a cluster starts over with its files @long', 
   await expect(page.getByRole('dialog')).toBeHidden();
   await swarm.run('node1', 'for n in $(seq 20); do docker config create c$n note.txt; done');
   const notice = page.getByRole('complementary', { name: 'Saved work' });
-  await expect(notice).not.toContainText('Use Share');
+  await expect(notice).toContainText('Everything so far is saved');
   await notice.getByRole('button', { name: 'Start over with my files' }).click();
   await expect(notice).toBeHidden();
   await expect

@@ -299,6 +299,8 @@ export type WorkerMessage =
   | { type: 'kept'; id: string; actedAt: number; hasUnsaved: boolean }
   /** Autosave has failed. `isFull`: the browser's storage has no room. A later `kept` means that it works again. */
   | { type: 'kept-failed'; why: string; isFull?: boolean }
+  /** A command was stopped, or an input refused, before the recording could overflow. */
+  | { type: 'history-short' }
   /** The recording is full. From now on, autosave keeps only the files up to date. */
   | { type: 'history-full' }
   | { type: 'crashed'; message: string; session: string };

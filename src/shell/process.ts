@@ -81,6 +81,8 @@ export interface HostContext {
   startClient?(command: string, signal: CancelSignal): Promise<void> | null;
   /** Reports to the terminal that the simulator has faked something. Absent where no terminal listens. */
   report?(fact: CommandFact): void;
+  /** Registers a running command, which `stop` ends. Returns the function to call at its end. */
+  watchCommand?: ((stop: (reason: string) => void) => () => void) | undefined;
   /** Limits how much work a program does per unit of virtual time. The shell that runs the program sets it. */
   throttle?: { charge(slices: number, now: number): number };
   /** As `uname -m` prints it. Absent means `x86_64`. */

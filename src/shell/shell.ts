@@ -13,6 +13,7 @@ import { runExitTrap, signalShell } from './interpreter/traps.ts';
 import { LineOutcome } from './line-outcome.ts';
 import { DeviceFiles } from './os/device-files.ts';
 import { signalNumbers } from './os/signals.ts';
+import { stoppable } from './os/stoppable.ts';
 import { rest, Throttle } from './os/throttle.ts';
 import type { HostContext, InputStream, OutputStream, Program } from './process.ts';
 import { tools } from './tools/lazy-tools.ts';
@@ -84,7 +85,11 @@ export class Shell {
   }
 
   /** Runs a command line (or several lines) to its end; the result is its exit status. */
-  async execute(commandLine: string, io: ShellIo): Promise<number> {
+  execute(commandLine: string, io: ShellIo): Promise<number> {
+    return stoppable(this.host, io, (signal) => this.#execute(commandLine, { ...io, signal }));
+  }
+
+  async #execute(commandLine: string, io: ShellIo): Promise<number> {
     const terminal = io.stdout.terminal;
     if (terminal) {
       this.state.set('COLUMNS', String(terminal.columns));

@@ -164,6 +164,7 @@ export class CommandRunner {
   /** Adds a host, or replaces the one of that name. Without a saved disk (`kept`), it gets a fresh one. */
   #addHost(name: string, address: string, kept?: MemoryFilesData): void {
     const { driver } = this;
+    const { limit } = driver;
     const clock = driver.clockOf(name);
     const disk = withExamples(kept ?? createHostFiles(name, address, clock.now()), clock.now());
     const files = new FilesWithNamespaces(disk, () => clock.now(), driver, name);
@@ -184,6 +185,7 @@ export class CommandRunner {
       address,
       api: this.#client(name, true),
       startClient: (command, signal) => this.clientStart.wait(command, signal),
+      watchCommand: limit && ((stop) => limit.watch(stop)),
       clock,
       files,
       network: driver.network({ machine: name }),

@@ -46,6 +46,8 @@ export interface SessionText {
 
 /** About an hour of `watch` in a few terminals, at ten inputs a second. */
 export const MAX_INPUTS = 50_000;
+/** The rest is reserved for inputs that cannot be refused, such as the end of a request. See `history-limit.ts`. */
+export const FULL_INPUTS = 49_500;
 
 /** Records inputs as they are applied. */
 export class SessionRecording {
@@ -61,6 +63,8 @@ export class SessionRecording {
 
   /** Must be called right after the input, before the simulation advances. */
   note(world: Pick<World, 'now' | 'executed'>, input: SessionInput): void {
+    // These change no event, so a replay can do without them.
+    if (this.#inputs.length >= FULL_INPUTS && (input.kind === 'note' || input.kind === 'report')) return;
     if (this.#inputs.length >= MAX_INPUTS) {
       this.#complete = false;
       return;

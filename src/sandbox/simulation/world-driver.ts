@@ -24,6 +24,7 @@ import type {
   NetworkReply,
   WorldReply,
 } from '../../protocol/network-call.ts';
+import type { HistoryLimit } from './history-limit.ts';
 import { Polling } from './polling.ts';
 import { applyInput, type SessionInput } from './recording.ts';
 import type { World } from './world.ts';
@@ -48,6 +49,8 @@ export interface WorldDriverOptions {
   beforeInput?(): void;
   /** Returns the moment that the user sees, which may be earlier than the programs' simulation. */
   shown?(): World;
+  /** Refuses inputs for which the history has no room. */
+  limit?: HistoryLimit | undefined;
   /** Receives every input. */
   onInput?(input: SessionInput): void;
   /** Called after each slice of time. */
@@ -56,6 +59,9 @@ export interface WorldDriverOptions {
 
 /** A higher rate of a load generator would starve the rest of the worker. */
 const MAX_PER_SECOND = 1000;
+
+/** The id of a request that was never sent. */
+const REFUSED = -1;
 
 interface Waiting {
   resolve(response: ApiResponse): void;
@@ -112,6 +118,10 @@ export class WorldDriver {
     return this.#world;
   }
 
+  get limit(): HistoryLimit | undefined {
+    return this.#options.limit;
+  }
+
   /** The simulation that programs look at. An input continues from it. */
   get shown(): World {
     return this.#options.shown?.() ?? this.#world;
@@ -130,11 +140,7 @@ export class WorldDriver {
     for (const one of waiting) this.#refuse(one, t`time was rewound`);
     const listening = [...this.#listening.values()];
     this.#listening.clear();
-    for (const one of listening) {
-      one.answered(TURNED_BACK);
-      one.lookedUp({ ok: false, name: '', reason: 'no answer' });
-      one.closed();
-    }
+    for (const one of listening) turnBack(one);
     this.#delivered = true;
   }
 
@@ -166,7 +172,8 @@ export class WorldDriver {
 
   /** Injects a fault for a program, such as `docker-machine stop`. */
   fault(fault: Fault): FaultResult {
-    this.#options.beforeInput?.();
+    const message = this.#prepareInput();
+    if (message !== null) return { ok: false, error: { kind: 'invalid', message } };
     const result = this.world.fault(fault);
     if (result.ok) this.#options.onInput?.({ kind: 'fault', fault });
     if (result.ok) this.world.finishMove();
@@ -191,7 +198,7 @@ export class WorldDriver {
     const { targets, perSecond, timeoutMs, ambient } = order;
     if ((targets.length === 0 && !ambient) || !(perSecond >= 1 && perSecond <= MAX_PER_SECOND) || !(timeoutMs > 0))
       return null;
-    this.#options.beforeInput?.();
+    if (this.#prepareInput() !== null) return null;
     const id = this.world.startLoad(order);
     this.#options.onInput?.({ kind: 'load-start', order });
     return id;
@@ -284,8 +291,20 @@ export class WorldDriver {
     });
   }
 
-  #send(host: string, request: ApiRequest, waiting: Waiting): number {
+  /** Returns why the input is refused, or null. */
+  #prepareInput(): string | null {
     this.#options.beforeInput?.();
+    const refusal = this.limit?.refusal() ?? null;
+    if (refusal !== null) this.#delivered = true;
+    return refusal;
+  }
+
+  #send(host: string, request: ApiRequest, waiting: Waiting): number {
+    const refusal = this.#prepareInput();
+    if (refusal !== null) {
+      this.#refuse(waiting, refusal);
+      return REFUSED;
+    }
     const id = this.world.request(host, request);
     this.#options.onInput?.({ kind: 'request', id, host, request });
     this.#waiting.set(id, waiting);
@@ -295,7 +314,10 @@ export class WorldDriver {
   }
 
   #open(origin: CallOrigin, call: NetworkCall, listening: Listening): number {
-    this.#options.beforeInput?.();
+    if (this.#prepareInput() !== null) {
+      turnBack(listening);
+      return REFUSED;
+    }
     const id = this.world.openConnection(origin, call);
     this.#options.onInput?.({ kind: 'connect', id, origin, call });
     this.#listening.set(id, listening);
@@ -487,6 +509,12 @@ const TURNED_BACK: CallResult = {
   flow: 0,
   tookMs: 0,
 };
+
+function turnBack({ answered, lookedUp, closed }: Listening): void {
+  answered(TURNED_BACK);
+  lookedUp({ ok: false, name: '', reason: 'no answer' });
+  closed();
+}
 
 const DEAF: Listening = { answered: () => {}, lookedUp: () => {}, pushed: () => {}, closed: () => {}, hold: false };
 

@@ -6,6 +6,7 @@ import type { Statement } from 'unbash';
 import { CancelSource } from '../os/cancel.ts';
 import { INTERRUPTED, STOPPED } from '../os/exit-status.ts';
 import { signalName } from '../os/signals.ts';
+import { stoppable } from '../os/stoppable.ts';
 import { TextInput } from '../os/streams.ts';
 import { type Gate, gatedHost, gatedInput, gatedOutput } from '../os/suspend-gate.ts';
 import type { Interpreter, ShellServices } from './interpreter.ts';
@@ -34,7 +35,9 @@ export function startJob(shell: Interpreter, { command, pos, end }: Statement, i
         stderr: gatedOutput(io.stderr, gate),
         signal,
       };
-      return untilFinished(child, inner, (own) => child.run(command, own)).finally(() => release?.());
+      const run = (stop: Io['signal']): Promise<number> =>
+        untilFinished(child, { ...inner, signal: stop }, (own) => child.run(command, own));
+      return stoppable(shell.services.host, inner, run).finally(() => release?.());
     },
     (signal) => {
       const trap = subshell?.state.traps.get(signalName(signal) ?? '');

@@ -33,6 +33,7 @@ export async function startAutosave(link: WorkerConnection): Promise<void> {
     if (!hasUnsaved) setSaveFailure(null);
   });
   onMessage('kept-failed', ({ why, isFull }) => setSaveFailure({ why, isFull }));
+  onMessage('history-short', () => showAutosaveNotice({ is: 'history short' }));
   onMessage('history-full', () => showAutosaveNotice({ is: 'history full' }));
   await waitForClusterState(() => useCluster.getState().snapshot !== null);
   useCluster.subscribe(({ view }, before) => view !== before.view && sendSavedView());

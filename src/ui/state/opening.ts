@@ -5,7 +5,8 @@ import type { ReplayReport } from '../../protocol/replay.ts';
 import type { AutosaveOutcome, OpeningWorld, SessionSource } from '../../protocol/worker-messages.ts';
 
 /** A notice about autosaved sessions. */
-export type AutosaveNotice = AutosaveOutcome | { is: 'history full' | 'beside newer' | 'new version' | 'updating' };
+export type AutosaveNotice =
+  AutosaveOutcome | { is: 'history short' | 'history full' | 'beside newer' | 'new version' | 'updating' };
 
 export interface SaveFailure {
   why: string;

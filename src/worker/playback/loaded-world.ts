@@ -14,6 +14,7 @@ import type { CommandRunner, TypedCommand } from '../../sandbox/commands/command
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { sampleOutages } from '../../sandbox/history/sample-outages.ts';
 import { TimeTravel } from '../../sandbox/history/time-travel.ts';
+import { HistoryLimit } from '../../sandbox/simulation/history-limit.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import { newEntryId } from '../autosave/autosave-api.ts';
@@ -109,7 +110,17 @@ export class LoadedWorld {
     this.work = new UserWork(this, restored?.times ?? NO_WORK);
     this.actions = new ActionTracker(this.travel);
     this.notes = new NoteTaker(this.travel);
+    // A library's script can be run again, so its history is not worth stopping it.
+    const limit =
+      platform.hasTimeBar === false
+        ? undefined
+        : new HistoryLimit({
+            recording: () => this.travel.branch.recording,
+            mayRefuse: platform.createAutosave !== undefined,
+            onReached: () => session.post({ type: 'history-short' }),
+          });
     this.driver = new WorldDriver(this.travel.branch.world, {
+      limit,
       turn: () => platform.turn(),
       loadPrograms: () => platform.loadPrograms?.() ?? null,
       beforeInput: () => this.beforeInput(),
@@ -119,6 +130,7 @@ export class LoadedWorld {
         if (input.kind === 'files' && input.change.kind === 'swarm-replace') this.checks = new LiveInvariants();
         this.travel.branch.recording.note(this.travel.branch.world, input);
         this.actions.noteInput(input);
+        limit?.noteInput();
       },
       onAdvanced: () => sampleOutages(this.travel.branch),
     });

@@ -118,6 +118,8 @@ function noticeText(notice: AutosaveNotice, isChosen: boolean): string | null {
         ? t`That cluster cannot be opened, but it has not been deleted. ${reason}`
         : t`Your last cluster cannot be opened, but it has not been deleted. ${reason}`;
     }
+    case 'history short':
+      return t`This cluster's history is running out of room, so something was stopped. Everything so far is saved. Undo makes room again. If you start over, this cluster stays in My work.`;
     case 'history full':
       return t`This cluster's history is full, so it can no longer be shared, undone or saved. A reload goes back to this time. Your files are still saved.`;
     case 'beside newer':
@@ -146,7 +148,7 @@ function NoticeButtons({ notice }: { notice: AutosaveNotice }) {
     const { elsewhere } = notice;
     return <Button onClick={() => void openSession({ copy: elsewhere })}>{t`Open a copy here`}</Button>;
   }
-  if (notice.is === 'history full')
+  if (notice.is === 'history short' || notice.is === 'history full')
     return (
       <Button
         data-destructive
