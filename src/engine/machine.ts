@@ -561,6 +561,7 @@ export class Machine {
         return [...network.state.present.values()].map(({ swarmNetwork }) => swarmNetwork);
       },
       gateways: () => network.bridges.gateways(),
+      hasService: (name) => Boolean(swarm.manager?.store.byName('service', name)),
       peers: (networkId) => peersOf(network, networkId),
       services: (networkId) => servicesOn(network, networkId),
       attachment: (networkId) => swarm.state.agent?.node?.attachments[networkId] ?? null,

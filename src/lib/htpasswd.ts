@@ -1,31 +1,19 @@
-/**
- * Apache's `htpasswd` and its files.
- * Simplified: the hashes only look like bcrypt and MD5. A real bcrypt hash cannot be checked, so it accepts any password.
- */
-import { encodeBase64 } from './base64.ts';
+/** Apache's `htpasswd` and its files. */
+import { isRightPassword } from './passwords/check-password.ts';
+import { imitatedHash, isImitated } from './passwords/imitated-hashes.ts';
 
-const BCRYPT = /^\$2[aby]\$/;
-const OWN_SALT = 'simulatedsimulatedsalt';
+export const htpasswdLine = (user: string, password: string, isBcrypt: boolean): string =>
+  `${user}:${imitatedHash(password, isBcrypt)}`;
 
-/** Not a cryptographic hash: FNV-1a, continued for as many characters as are wanted. */
-function scramble(password: string, length: number): string {
-  let state = 0x811c9dc5;
-  const bytes = Array.from({ length }, (_, round) => {
-    for (const character of `${round}${password}`) state = Math.imul(state ^ character.codePointAt(0)!, 0x01000193);
-    return state >>> 24;
-  });
-  return encodeBase64(bytes).replaceAll('+', '.').slice(0, length);
+/** Returns each user's hash as the registry reads it: the last line counts. */
+export function hashesIn(file: string): Map<string, string> {
+  return new Map([...file.matchAll(/^[ \t]*([^#:\n][^:\n]*):(.*)$/gm)].map(([, user, hash]) => [user!, hash!.trim()]));
 }
 
-export function htpasswdLine(user: string, password: string, isBcrypt: boolean): string {
-  return `${user}:${isBcrypt ? `$2y$05$${OWN_SALT}${scramble(password, 31)}` : `$apr1$simulate$${scramble(password, 22)}`}`;
-}
-
-/** Checks a login as the registry does, which accepts only bcrypt. */
-export function acceptsLogin(file: string, user: string, password: string): boolean {
-  const line = file.split(/\r?\n/).findLast((one) => one.startsWith(`${user}:`)) ?? '';
-  const hash = line.slice(user.length + 1);
-  return BCRYPT.test(hash) && (!hash.includes(OWN_SALT) || line === htpasswdLine(user, password, true));
+/** Checks a login as the registry does, which accepts only bcrypt. With `trustsRealHashes`, those take any password. */
+export function acceptsLogin(file: string, user: string, password: string, trustsRealHashes: boolean): boolean {
+  const hash = hashesIn(file).get(user) ?? '';
+  return trustsRealHashes && !isImitated(hash) ? /^\$2[aby]\$/.test(hash) : isRightPassword(hash, password, ['bcrypt']);
 }
 
 interface PasswordFiles {

@@ -55,6 +55,8 @@ const ENDED_IN = {
    * set of variables, and copied missing files from a stage. Every host reached a registry by its port alone.
    */
   standInCode: 17,
+  /** A real password hash accepted any password, and a container or service failed if its random name was taken. */
+  uncheckedHashesAndNames: 17,
 } as const;
 
 /** The background clients' timeout under `impatientClients`. */

@@ -88,6 +88,8 @@ export interface SwarmStatus {
   readonly networks: readonly Network[];
   /** Returns this node's load balancer address on a swarm network, with prefix length, or null. */
   attachment(networkId: string): string | null;
+  /** Asks this manager's own copy of the store. */
+  hasService?(name: string): boolean;
   /** Returns a network's peers, as known through gossip. */
   peers?(networkId: string): readonly NetworkPeer[];
   /** Sandboxes on docker_gwbridge with their addresses: `ingress-sbox`, and containers. */

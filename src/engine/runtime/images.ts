@@ -140,7 +140,7 @@ export class ImageStore {
 
   /** Returns why a registry refuses this login for a repository, or null. */
   denial(repository: string, login: Login | null): Denial | null {
-    return denialOf(repository, login, this.host.registryUsers);
+    return denialOf(repository, login, this.host.registryUsers, this.kernel.earlier);
   }
 
   /** Returns why the registry would not hand out an image, apart from its absence, or null. */

@@ -7,6 +7,7 @@
  */
 import { decodeBase64Text } from '../../lib/base64.ts';
 import { acceptsLogin } from '../../lib/htpasswd.ts';
+import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import type { ContainerConfig } from './container.ts';
 
 export interface Login {
@@ -55,11 +56,18 @@ function usersAt(domain: string | null, users: RegistryUsers): string | null {
 }
 
 /** Returns why a registry refuses this login for a repository, or null. */
-export function denialOf(repository: string, login: Login | null, users: RegistryUsers): Denial | null {
+export function denialOf(
+  repository: string,
+  login: Login | null,
+  users: RegistryUsers,
+  earlier: EarlierRules = [],
+): Denial | null {
   const file = usersAt(domainOf(repository), users);
   if (file === null) return /(^|[/._-])private/.test(repository) && !login ? 'no-login' : null;
   if (!login) return 'no-login';
-  return acceptsLogin(file, login.username, login.password) ? null : 'wrong-login';
+  return acceptsLogin(file, login.username, login.password, earlier.includes('uncheckedHashesAndNames'))
+    ? null
+    : 'wrong-login';
 }
 
 /** The daemon tries plain HTTP only for the loopback addresses. */

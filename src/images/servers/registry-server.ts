@@ -9,7 +9,8 @@ import { usersPathOf } from '../../engine/runtime/registry-access.ts';
 import { httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { decodeBase64Text } from '../../lib/base64.ts';
 import { headerOf } from '../../lib/header-of.ts';
-import { acceptsLogin, htpasswdLine } from '../../lib/htpasswd.ts';
+import { acceptsLogin, hashesIn, htpasswdLine } from '../../lib/htpasswd.ts';
+import { uncheckedNote } from '../../lib/passwords/check-password.ts';
 import { answering, json, pathOf, variable } from './http-server.ts';
 
 const server = answering(
@@ -18,6 +19,7 @@ const server = answering(
     const address = variable(context, 'REGISTRY_HTTP_ADDR') ?? '';
     const port = Number(/:(\d+)$/.exec(address)?.[1] ?? 5000);
     provideUsers(context);
+    logUncheckedHashes(context);
     context.log('stderr', `level=info msg="listening on [::]:${port}"`);
     context.sockets.listen(port);
   },
@@ -62,12 +64,20 @@ function provideUsers({ config, containerId, files, log }: ProgramContext): void
   );
 }
 
-function isAllowed({ config, files }: ProgramContext, { request }: IncomingRequest): boolean {
+function logUncheckedHashes({ config, files, earlier, log }: ProgramContext): void {
+  const path = usersPathOf(config);
+  for (const [user, hash] of hashesIn((path && files.read(path)) ?? '')) {
+    const note = uncheckedNote(user, hash, ['bcrypt']);
+    if (note !== null && !earlier.includes('uncheckedHashesAndNames')) log('stderr', note);
+  }
+}
+
+function isAllowed({ config, files, earlier }: ProgramContext, { request }: IncomingRequest): boolean {
   const path = usersPathOf(config);
   if (path === null) return true;
   const header = headerOf(request.headers, 'authorization') ?? '';
   const [user = '', ...password] = decodeBase64Text(/^Basic ([\w+/=]+)$/.exec(header)?.[1] ?? '').split(':');
-  return acceptsLogin(files.read(path) ?? '', user, password.join(':'));
+  return acceptsLogin(files.read(path) ?? '', user, password.join(':'), earlier.includes('uncheckedHashesAndNames'));
 }
 
 export const registry: typeof server = { ...server, isRegistry: true };

@@ -73,6 +73,16 @@ test('an image outlived its registry in earlier work, and one that is pushed aft
   expect(await run('curl -s node1:5000/v2/_catalog')).toContain('["shop"]');
 });
 
+// In this sample of 2.0.0, a wrong password has pushed an image and pulled it, and the 46th `docker create` has failed.
+test('a real hash took any password in earlier work, and is checked once it is continued', async () => {
+  const call = connect();
+  expect(await call({ call: 'open', moment: { file: sample('saved-v2/unchecked-hashes.json') } })).toMatchObject(EXACT);
+  const run = async (command: string) => (await call({ call: 'run', host: 'node1', command })).result;
+  expect((await run("docker service ls -f name=web --format '{{.Replicas}}'")).screen).toBe('1/1');
+  expect((await run('docker ps -aq -f status=created | wc -l')).screen).toBe('43');
+  expect(await run('docker login -u ann -p anything 127.0.0.1:5000')).toMatchObject({ exit: 1 });
+});
+
 test('an exec in a missing directory ran in earlier work, and fails once it is continued', async () => {
   const call = connect();
   expect(await call({ call: 'open', moment: { file: sample('saved-v2/missing-directory.json') } })).toMatchObject(

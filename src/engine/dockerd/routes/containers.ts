@@ -19,7 +19,7 @@ import { containerEvent, pruneEvent } from '../event-log.ts';
 import { isTrue } from '../filters.ts';
 import { withImpliedMounts } from '../implied-mounts.ts';
 import { pruneFilter } from '../prune-filters.ts';
-import { randomName } from '../random-name.ts';
+import { freeName, randomName } from '../random-name.ts';
 import type { Route } from '../route.ts';
 import { withSharedNetwork } from '../shared-network.ts';
 import type { Call } from '../state.ts';
@@ -79,7 +79,10 @@ export const createContainer: Route = {
   },
   stages: {
     create(daemon, call) {
-      const created = daemon.host.runtime.create(call.partial as ContainerConfig, null);
+      const config = call.partial as ContainerConfig;
+      const isTaken = (name: string): boolean => daemon.host.runtime.nameConflict(name) !== null;
+      const name = call.request.query?.name ? config.name : freeName(daemon.host, config.name, isTaken);
+      const created = daemon.host.runtime.create({ ...config, name }, null);
       if (!created.ok) throw new ApiError(runtimeFailure(created.error));
       for (const [source, entries] of Object.entries(daemon.body<GivenContainer>(call).HostFiles ?? {}))
         if (source.startsWith('/') && isArchive({ entries })) daemon.host.runtime.writeHostFiles(source, entries);

@@ -14,7 +14,7 @@ import type { Daemon } from '../daemon.ts';
 import type { Failure } from '../errors.ts';
 import { ApiError, forbidden, notFound, serverError } from '../errors.ts';
 import { isTrue, parseFilters } from '../filters.ts';
-import { randomName } from '../random-name.ts';
+import { freeName, randomName } from '../random-name.ts';
 import { checkBool, versionOf } from '../request.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
@@ -67,7 +67,10 @@ export const createService: Route = {
 };
 
 function create(daemon: Daemon, call: Call, given: GivenServiceSpec): void {
-  const spec = serviceSpecFrom(given, randomName(daemon.host.random('names')));
+  const { host } = daemon;
+  // Simplified: Docker draws only once for a service, but from far more names.
+  const name = freeName(host, randomName(host.random('names')), (one) => host.swarm.hasService?.(one) ?? false);
+  const spec = serviceSpecFrom(given, name);
   daemon.control(call, 'created', { op: 'service.create', spec: withRegistryAuth(spec, registryAuthOf(call)) });
 }
 

@@ -111,7 +111,7 @@ function evaluateRule(
       .map(([name, kind, password]) => `${name}:${kind === 'password' ? '' : '{PLAIN}'}${password}`);
   const subject = {
     incoming,
-    isLoggedIn: (userlist: string) => isLoggedIn(context, incoming.request, usersOf(userlist)),
+    isLoggedIn: (userlist: string) => isLoggedIn(context, 'haproxy', incoming.request, usersOf(userlist)),
   };
   const words = ifApplies(subject, linesOf(section, 'acl'), rule);
   return words?.map((word, at) => (isFormat(words, at) ? formatted(incoming, word, server?.name) : word)) ?? null;
@@ -147,7 +147,7 @@ function runRules(context: ProgramContext, balancer: Balancer, session: Session,
   const statsPath = settingOf(section, 'stats', 'uri')?.[0] ?? (settingOf(section, 'stats') && '/haproxy?stats');
   if (statsPath !== undefined && request.path.startsWith(statsPath)) {
     const users = linesOf(section, 'stats', 'auth').map(([login = '']) => login.replace(':', ':{PLAIN}'));
-    return users.length === 0 || isLoggedIn(context, request, users)
+    return users.length === 0 || isLoggedIn(context, 'haproxy', request, users)
       ? statistics(balancer, request.path.includes(';csv'))
       : challenge(settingOf(section, 'stats', 'realm')?.[0] ?? 'HAProxy Statistics');
   }

@@ -219,7 +219,7 @@ function authenticate(context: ProgramContext, visit: Visit): Outcome | null {
   const entries = context.files.read(path)?.split('\n');
   if (!entries)
     return { kind: 'status', status: context.files.stat(path) ? 500 : 403, error: unreadable(context.files, path) };
-  if (isLoggedIn(context, request, entries)) return null;
+  if (isLoggedIn(context, 'nginx', request, entries)) return null;
   const isKnown = entries.some((entry) => entry.startsWith(`${login.user}:`));
   const error = `user "${login.user}"${isKnown ? ': password mismatch' : ` was not found in "${path}"`}`;
   return { kind: 'status', status: 401, realm, error };

@@ -57,7 +57,7 @@ function refusal(context: ProgramContext, settings: Settings, { request, client 
     context.log('stdout', `ERR open ${usersfile}: no such file or directory`);
     return NOT_FOUND;
   }
-  if (isLoggedIn(context, request, [...listOf(users), ...file.split('\n')])) return null;
+  if (isLoggedIn(context, 'traefik', request, [...listOf(users), ...file.split('\n')])) return null;
   return httpResponse(401, '401 Unauthorized\n', {
     'Content-Type': 'text/plain',
     'Www-Authenticate': `Basic realm="${realm}"`,
