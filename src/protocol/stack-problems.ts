@@ -23,6 +23,7 @@ export const SEVERITIES = {
   'update-loses-requests': 'error',
   'broken-release': 'error',
   unconfirmed: 'risk',
+  'old-docker-api': 'risk',
   'one-node': 'risk',
   'no-quorum': 'risk',
   pinned: 'risk',

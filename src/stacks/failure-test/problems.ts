@@ -25,6 +25,7 @@ export function titleOf(id: ProblemId): string {
     'update-loses-requests': t`An update loses requests`,
     'broken-release': t`A broken release takes a service down`,
     unconfirmed: t`A service fails here, but may work for you`,
+    'old-docker-api': t`Docker 29 refuses this version of the proxy`,
     'one-node': t`The swarm has only one node`,
     'no-quorum': t`The managers lose their quorum`,
     pinned: t`A pinned service waits for its node`,

@@ -36,7 +36,8 @@ function swarmFilesOf(trial: Trial, { Config }: ContainerInspect): string[] | nu
   return null;
 }
 
-function textsAt(trial: Trial, node: string, container: string, path: string): [string, string | null][] {
+/** Returns the files at or below a path in a container. A text is null if it is not known. */
+export function textsAt(trial: Trial, node: string, container: string, path: string): [string, string | null][] {
   const body = trial.read(node, 'GET', `/containers/${container}/archive`, { path })?.body;
   // The test's own markers are hidden files, and do not make an empty folder a known one.
   const texts = (isArchive(body) ? body.entries : []).flatMap(({ path: below, text }): [string, string | null][] =>

@@ -7,6 +7,7 @@ import type { Store } from '../../images/catalogue/stores.ts';
 import { ASSUMED_CHECK } from '../../protocol/command-report.ts';
 import type { NodeView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
+import { hasDockerProvider } from './docker-client.ts';
 import { readStore } from './read-store.ts';
 import { type LiveTask, managerOf, type Standing, standingsOf } from './standing.ts';
 
@@ -22,6 +23,8 @@ export interface Subject extends Standing {
   cluster: StoreCluster | null;
   /** Its health check passes only by assumption. */
   isCheckAssumed: boolean;
+  /** It is a Traefik that reads Docker's API. */
+  isDockerClient: boolean;
   /** The nodes that could take one more of its tasks. */
   room: readonly NodeView[];
 }
@@ -63,6 +66,7 @@ export function readSubjects(trial: Trial, nameOf: (service: string) => string):
       store: first ? storeIn(trial, first) : null,
       cluster: null,
       isCheckAssumed: details?.State.Health?.Log?.at(-1)?.Output.includes(ASSUMED_CHECK) === true,
+      isDockerClient: Boolean(first && details && hasDockerProvider(trial, first.machine, details)),
       room: snapshot.nodes.filter((node) => first && trial.world.judgeNode(first.task.id, node.id)?.length === 0),
     };
   });

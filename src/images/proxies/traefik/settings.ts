@@ -19,7 +19,7 @@ const DEFAULT_FILES = ['/etc/traefik/traefik', 'traefik'].flatMap((base) =>
 
 /** The static configuration has one source: a file, or else flags, or else environment variables. */
 export function staticSettings(
-  { files, config }: ProgramContext,
+  { files, config }: { files: Pick<ProgramContext['files'], 'read'>; config: Pick<ProgramContext['config'], 'env'> },
   args: readonly string[],
 ): ParsedFile & { source: string } {
   const flags: Settings = {};

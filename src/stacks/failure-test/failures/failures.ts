@@ -2,6 +2,7 @@
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Evidence } from '../evidence.ts';
 import { lostData, splitDatabases, twoWriters } from './data.ts';
+import { oldClients } from './old-clients.ts';
 import { brokenRoute } from './requests.ts';
 import { jointStops, outdatedMounts } from './store-settings.ts';
 import { failedJobs, longOutages, shortages } from './tasks.ts';
@@ -15,7 +16,13 @@ export function failuresOf(evidence: Evidence): Failure[] {
     ...pairs.map((pair) => twoWriters(pair, evidence)),
     ...lostData(evidence),
     ...(evidence.plan.isBaseline
-      ? [...splitDatabases(evidence), ...failedJobs(evidence), ...outdatedMounts(evidence), ...jointStops(evidence)]
+      ? [
+          ...splitDatabases(evidence),
+          ...failedJobs(evidence),
+          ...outdatedMounts(evidence),
+          ...jointStops(evidence),
+          ...oldClients(evidence),
+        ]
       : []),
   ];
   const keyOf = ({ problem, service }: Failure): string => `${problem} ${service}`;

@@ -5,6 +5,7 @@ import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import type { Edit } from '../../edit/edit-stack.ts';
 import type { Baseline } from '../baseline.ts';
 import { hostFolderOf } from '../data-markers.ts';
+import { newerTraefik } from '../failures/old-clients.ts';
 import { hasGuessedConfiguration, isGuessed } from '../failures/premises.ts';
 import { versionAdvice } from '../failures/store-settings.ts';
 import { isBehindTraefik } from '../routes.ts';
@@ -277,6 +278,17 @@ function smoothUpdates(one: Patient): Option[] {
   return [together(healthCheck(one), vip, needsSingle), together(vip, needsSingle), single];
 }
 
+function newerProxy(one: Patient): Option {
+  const image = newerTraefik(one);
+  return (
+    image !== null && {
+      words: t`Use \`${image}\`, which agrees on a version of the API with Docker.`,
+      price: [t`Read Traefik's migration notes for the releases in between.`],
+      edits: [{ path: at(one, 'image'), set: image }],
+    }
+  );
+}
+
 const CHANGES: { readonly [Id in ProblemId]?: (one: Patient) => Option[] } = {
   'needs-manager': (one) => [onManagers(one)],
   'two-writers': (one) => [oneReplica(one), stopFirst(one), together(onePerNode(one), stopFirst(one))],
@@ -295,6 +307,7 @@ const CHANGES: { readonly [Id in ProblemId]?: (one: Patient) => Option[] } = {
   'update-stuck': (one) => [stopFirst(one), rollBack(one) && together(stopFirst(one), rollBack(one))],
   'update-loses-requests': smoothUpdates,
   'broken-release': (one) => [oneAtATime(one), together(rollBack(one), noFailureRatio(one)), noFailureRatio(one)],
+  'old-docker-api': (one) => [newerProxy(one)],
   'slow-restart': (one) => [shortDelay(one)],
   'no-rollback': (one) => [together(rollBack(one), noFailureRatio(one))],
 };
