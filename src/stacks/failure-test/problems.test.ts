@@ -7,7 +7,8 @@ import { openStack, testStack } from '../../testing/fixtures/tested-stack.ts';
 import verdicts from '../../testing/testdata/verdicts.json' with { type: 'json' };
 
 const LONG = { timeout: 600_000, tags: ['long'] };
-const shared = (id) => verdicts.find((one) => one.id === id).stack;
+/** Their Traefik would add a risk of its own. */
+const shared = (id) => verdicts.find((one) => one.id === id).stack.replace('traefik:v3.1', 'traefik:v3.6.1');
 const NFS = { driver_opts: { type: 'nfs', o: 'addr=nas', device: ':/data' } };
 const file = (services, data = null) => stringify({ services, volumes: { data } }, { aliasDuplicateObjects: false });
 const on = (node) => ({ placement: { constraints: [`node.hostname == ${node}`] } });
