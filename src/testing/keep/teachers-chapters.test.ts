@@ -1,5 +1,6 @@
 // @module-tag slow
 /** The chapters are what the teacher has done and asked, and their wrong answers could be believed. */
+import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { editedDraft, withWordsOnClients } from '../../course/keep/edits.ts';
 import { ambientOrder, DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
@@ -103,4 +104,11 @@ test('a What if gets the opposite outcome and other figures, or is no question',
     'node2 is Down 4 s sooner.',
   ]);
   expect(without).toBeUndefined();
+});
+
+test('a saved table of managers keeps its wrong answers', async () => {
+  const teacher = new Teacher();
+  const file = readFileSync(new URL('../testdata/saved-v2/managers-table.json', import.meta.url), 'utf8');
+  expect(await teacher.call({ call: 'open', moment: { file } })).toMatchObject({ failure: null });
+  expect(wrongAnswersIn(await teacher.keep())).toEqual([undefined, ['An even number.']]);
 });
