@@ -21,6 +21,9 @@ const MAX_NAME = 254;
 /** A registry on the loopback, on a host name without a domain, or on the hosts' network. */
 export const CLUSTER_REGISTRY = /^(localhost|[^./]+:\d+|(127\.\d+\.\d+|192\.168\.99)\.\d+(:\d+)?)\//;
 
+/** A registry that only one of the hosts can be: it is named by an IP address, or by a host name without a domain. */
+export const REGISTRY_ON_HOST = /^(localhost|[^./]+:\d+|\d+(\.\d+){3}(:\d+)?)\//;
+
 /** Parses a familiar image name. Returns null if it is invalid. */
 export function parseImageReference(text: string): ImageReference | null {
   if (/^[a-f0-9]{64}$/.test(text)) return null;

@@ -35,7 +35,7 @@ import {
   initialConnections,
 } from './client-connections.ts';
 import { clientTargets } from './client-targets.ts';
-import { registryUsers, runsRegistry, servesImage, storePush } from './cluster-registries.ts';
+import { registryAt } from './cluster-registries.ts';
 import { withReport } from './command-log.ts';
 import { decisionsBehind, directoryOf, idLocator } from './directory.ts';
 import { applyFault } from './faults.ts';
@@ -797,12 +797,9 @@ export class Cluster {
       start: world.start,
       sharedEndpoints: sharedEndpointsOf(world.start, world.formedWith),
       outside: new OutsideStorage(world.start.provisions, world.outside),
-      registryUsers: (port) => registryUsers(this.machines, port),
+      registryAt: (from, domain) => registryAt(this, from, domain),
       gossipPeer: (name) => this.byName.get(name)!.network.db,
       diskOf: (name) => this.byName.get(name)!.runtime.state,
-      runsRegistry: (domain) => runsRegistry(this.machines, domain),
-      servesImage: (repository, digest) => servesImage(this.machines, repository, digest),
-      storePush: (reference, image) => storePush(this.machines, reference, image),
       reply: (id, response) => {
         if (response.status >= 400 && world.rejected.push(id) > MAX_REJECTED_IDS) world.rejected.shift();
         this.replies.push({ type: 'response', id, response });

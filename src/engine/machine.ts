@@ -36,14 +36,12 @@ import { initialNodeNetwork, type NodeNetworkState } from './network/node-state.
 import { processNetwork } from './network/process-sockets.ts';
 import { addressOfHost } from './network/resolver.ts';
 import { NfsClient } from './nfs-client.ts';
-import type { Image } from './runtime/container.ts';
 import { type Container, isUp, type LogLine } from './runtime/container.ts';
 import type { DataLedger } from './runtime/data-ledger.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialLogPublisher, LogPublisher, type LogPublisherState } from './runtime/log-publisher.ts';
 import type { OutsideStorage } from './runtime/outside-storage.ts';
-import type { ImageReference } from './runtime/registry.ts';
-import type { RegistryUsers } from './runtime/registry-access.ts';
+import type { RegistryRoute } from './runtime/registry-access.ts';
 import { initialRuntime, Runtime, type RuntimeState } from './runtime/runtime.ts';
 import type { RuntimeResult } from './runtime/runtime-host.ts';
 import { initialTaskExecutor, TaskExecutor, type TaskExecutorState } from './runtime/task-executor.ts';
@@ -75,12 +73,9 @@ export interface MachineOutlet {
   readonly start: Start;
   readonly sharedEndpoints: DaemonSettings['sharedEndpoints'];
   readonly outside: OutsideStorage;
-  registryUsers: RegistryUsers;
-  runsRegistry(domain: string): boolean;
+  registryAt(from: Machine, domain: string): RegistryRoute;
   gossipPeer(machine: string): NetworkDb;
   diskOf(machine: string): RuntimeState;
-  storePush(reference: ImageReference, image: Image): boolean;
-  servesImage(repository: string, digest: string): boolean;
   reply(id: number, response: ApiResponse): void;
   chunk(id: number, chunk: ApiChunk): void;
   end(id: number, error?: string): void;
@@ -182,10 +177,7 @@ export class Machine {
       cpus: () => hardware.machine(name).cpus,
       memoryBytes: () => hardware.machine(name).memoryBytes,
       architecture: () => this.architecture,
-      registryUsers: (port) => outlet.registryUsers(port),
-      runsRegistry: (domain) => outlet.runsRegistry(domain),
-      storePush: (reference, image) => outlet.storePush(reference, image),
-      servesImage: (repository, digest) => outlet.servesImage(repository, digest),
+      registryAt: (domain) => outlet.registryAt(this, domain),
       isDiskFull: () => hardware.machine(name).disk.full,
       inference: outlet.inference,
       dataLedger: outlet.dataLedger,

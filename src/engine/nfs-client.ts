@@ -7,9 +7,9 @@
 
 import { type ParseResult, parsed, unparsable } from '../lib/go-template/parse-result.ts';
 import { isWithin as isInSubnet, isIpv4 } from '../lib/subnets.ts';
-import { addressInHosts, HOSTS_FILE, isWithin, type NfsExport } from '../protocol/host-files.ts';
+import { isWithin, type NfsExport } from '../protocol/host-files.ts';
 import type { Hardware } from './hardware/hardware.ts';
-import { addressOfHost } from './network/resolver.ts';
+import { addressInHostsOf, addressOfHost } from './network/resolver.ts';
 import type { HostFolder, Volume } from './runtime/container.ts';
 import { holds } from './runtime/container-files.ts';
 import type { RuntimeState } from './runtime/runtime.ts';
@@ -82,8 +82,7 @@ export class NfsClient implements NfsMounts {
   }
 
   private lookUp(name: string): string | null {
-    const hosts = this.diskOf(this.machine).bound[HOSTS_FILE]?.['/']?.text ?? '';
-    return addressInHosts(hosts, name) ?? addressOfHost(this.hardware, this.machine, name);
+    return addressInHostsOf(this.diskOf(this.machine), name) ?? addressOfHost(this.hardware, this.machine, name);
   }
 
   /** Returns the error of a connection to the host's server, or null. */

@@ -26,6 +26,7 @@ import { taskLoads } from './snapshot/load-rows.ts';
 import { MachineRows } from './snapshot/machine-rows.ts';
 import { linkViews, messageViews } from './snapshot/message-rows.ts';
 import { NodeRows } from './snapshot/node-rows.ts';
+import { pushedImages } from './snapshot/pushed-images.ts';
 import { endOfLeadership, quorumView } from './snapshot/quorum-row.ts';
 import { RaftRows } from './snapshot/raft-rows.ts';
 import { DecisionRows, WaitRows } from './snapshot/reason-rows.ts';
@@ -93,8 +94,7 @@ export class SnapshotBuilder {
     if (this.quorum?.leader !== null) this.leaderlessSince = null;
     this.links = keep<readonly LinkView[]>(this.links, linkViews(hardware));
     this.highlights = keep(this.highlights, this.source.highlights);
-    const pushed = present[0]?.runtime.images.pushed().map(([, image]) => image) ?? [];
-    this.pushedImages = keep(this.pushedImages, builtImageViews(pushed));
+    this.pushedImages = keep(this.pushedImages, builtImageViews(pushedImages(present)));
     const { nodes, services, tasks, cluster, networks } = manager ? this.swarmRows(manager) : NO_SWARM;
     const network = this.network.build(nodeNetworks, fabric);
     this.taskLoads = keepRows(this.taskLoads, taskLoads(present, kernel.now), ({ container }) => container);

@@ -28,6 +28,11 @@ export function routesOf(container: Container): ProxyRoute[] | undefined {
   return server?.state ? programNamed(server.name).routes?.(server.state) : undefined;
 }
 
+export function runsRegistry(container: Container): boolean {
+  const server = serverIn(container);
+  return Boolean(server && programNamed(server.name).isRegistry);
+}
+
 export function upstreamsOf(container: Container): Upstream[] | undefined {
   const server = serverIn(container);
   return server?.state ? programNamed(server.name).upstreams?.(server.state) : undefined;

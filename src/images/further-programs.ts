@@ -8,6 +8,7 @@ import { busyboxHttpd } from './busybox/httpd.ts';
 import { memoryHog } from './busybox/memory-hog.ts';
 import { script } from './busybox/script.ts';
 import { waitingProgram } from './busybox/wait-for-it.ts';
+import { BuildKnowledge } from './catalogue/build-knowledge.ts';
 import { unreplicatedDataOf } from './catalogue/unreplicated-data.ts';
 import { mysql, postgres } from './databases.ts';
 import { slowStart } from './defined-program.ts';
@@ -74,4 +75,7 @@ const PROGRAMS: readonly Program[] = [
   memoryHog,
 ] as readonly Program[];
 
-addPrograms(PROGRAMS, isExecutable, unreplicatedDataOf, runBuildStep);
+addPrograms(PROGRAMS, isExecutable, unreplicatedDataOf, {
+  runStep: runBuildStep,
+  knowsFile: (image, path) => new BuildKnowledge(image).knowsFile(path),
+});

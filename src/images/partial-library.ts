@@ -14,14 +14,14 @@ import { memoryNeedOf } from './catalogue/memory-need.ts';
 import { knownRepositories, metadataOf } from './catalogue/metadata.ts';
 import { platformsOf } from './catalogue/platforms.ts';
 import { contentOf, isPublished } from './catalogue/published.ts';
-import { finishesOn, keepAliveOf, routesOf, upstreamsOf } from './connections.ts';
+import { finishesOn, keepAliveOf, routesOf, runsRegistry, upstreamsOf } from './connections.ts';
 import { withDefinedBehaviour } from './defined-program.ts';
 import { exampleRequests } from './examples/example-requests.ts';
 import { visitsOf } from './examples/visits.ts';
 import { excusesCheck } from './excused-checks.ts';
 import { inferWiring } from './inference/infer-wiring.ts';
 import { heldBy, ownPageOf, recordsOf, runsServer, runsStandIn } from './launch.ts';
-import { programNamed, runStep, unreplicatedData } from './program-registry.ts';
+import { loadedBuilder, programNamed, unreplicatedData } from './program-registry.ts';
 import { programFor } from './programs.ts';
 import { definedFailures, definesFailures } from './servers/defined-failures.ts';
 import { dataIn, isDataFile, recordsIn } from './servers/stored-data.ts';
@@ -49,12 +49,14 @@ export const imageLibrary: ImageLibrary = {
   get commandProgram() {
     return programNamed('shell');
   },
-  runStep,
+  runStep: (...step) => loadedBuilder().runStep(...step),
+  knowsFile: (image, path) => loadedBuilder().knowsFile(image, path),
   get buildProgram() {
     return programNamed('script');
   },
   memoryNeed: (config, image, main) => memoryNeedOf(config, image, !main || runsServer(main)),
   runsStandIn,
+  runsRegistry,
   ownPageOf,
   finishesOn,
   keepAliveOf,

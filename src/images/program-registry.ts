@@ -6,31 +6,33 @@ import type { ImageLibrary } from '../engine/runtime/image-library.ts';
 import type { Program } from '../engine/runtime/program.ts';
 import { nginx } from './proxies/nginx/nginx.ts';
 
+type Builder = Pick<ImageLibrary, 'runStep' | 'knowsFile'>;
+
 const programs = new Map<string, Program>([[nginx.name, nginx as Program]]);
 let shellHas: ((path: string) => boolean) | null = null;
 let readData: ImageLibrary['unreplicatedData'] | null = null;
-let stepRunner: ImageLibrary['runStep'] | null = null;
+let builder: Builder | null = null;
 
 export function addPrograms(
   further: readonly Program[],
   isShellCommand: (path: string) => boolean,
   dataOf: ImageLibrary['unreplicatedData'],
-  runBuildStep: ImageLibrary['runStep'],
+  forBuilds: Builder,
 ): void {
   for (const program of further) programs.set(program.name, program);
   shellHas = isShellCommand;
   readData = dataOf;
-  stepRunner = runBuildStep;
+  builder = forBuilds;
 }
 
 /** The table of databases comes with the further programs, before which none of them can run. */
 export const unreplicatedData: ImageLibrary['unreplicatedData'] = (spec, configText) =>
   readData?.(spec, configText) ?? null;
 
-export const runStep: ImageLibrary['runStep'] = (context, argv, hasMounts) => {
-  if (!stepRunner) throw new Error("runtime: the containers' shell is not loaded");
-  return stepRunner(context, argv, hasMounts);
-};
+export function loadedBuilder(): Builder {
+  if (!builder) throw new Error("runtime: the containers' shell is not loaded");
+  return builder;
+}
 
 export const hasAllPrograms = (): boolean => shellHas !== null;
 

@@ -322,7 +322,7 @@ export interface TaskPayloads {
   'scheduler.dropped': Empty;
 }
 
-export type PullRefusal = 'no-login' | 'wrong-login' | 'platform';
+export type PullRefusal = 'no-registry' | 'no-login' | 'wrong-login' | 'platform';
 
 /** The container runtime of one host. `name` is the container's full name. */
 export interface RuntimePayloads {

@@ -146,6 +146,7 @@ export type Refusal =
   | 'service-as-container'
   | 'no-volume'
   | 'no-image'
+  | 'no-registry'
   | 'unknown-network'
   | 'network-in-use'
   | 'immutable'
@@ -521,6 +522,7 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
     image: string;
     reason:
       | 'no-image'
+      | 'no-registry'
       | 'no-login'
       | 'wrong-login'
       | 'platform'
@@ -711,7 +713,7 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
     inner: { service: string; published: number } | null;
   };
   /** A task runs on `holder`, and the `lacking` nodes have rejected theirs. */
-  'image-not-shared': { image: string; holder: string; lacking: string[] };
+  'image-not-shared': { image: string; holder: string; lacking: string[]; lacksRegistry?: true };
   'check-needs-own-name': { name: string };
   'env-not-read': { variables: readonly string[] };
   'port-open-to-all': { address: string; port: number };

@@ -53,6 +53,17 @@ export function wrongPlatformAdvice(
   ];
 }
 
+export function registryAdvice(image: string, node: string): [cause: string, remedy: string] {
+  const [address = ''] = image.split('/');
+  const [, port = '5000'] = address.split(':');
+  return [
+    t`${node} reaches no registry at ${address}.`,
+    /^(localhost|127\.)/.test(address)
+      ? t`On each node, this address is that node itself. Run the registry as a service that publishes port ${port}, and push the image to it.`
+      : t`Check that a registry runs there, and that ${node} can reach it. A node does not know the names of services.`,
+  ];
+}
+
 export function loginAdvice(reason: 'no-login' | 'wrong-login', image: string): string[] {
   const { domain = 'docker.io' } = parseImageReference(image) ?? {};
   const login = domain === 'docker.io' ? 'docker login' : `docker login ${domain}`;

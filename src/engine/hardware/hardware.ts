@@ -440,8 +440,9 @@ export class Hardware {
   }
 
   /** Why a message would not get through right now, or null. */
-  blocked(from: string, to: string, port: number, protocol: 'tcp' | 'udp'): LinkFailure | null {
-    return obstacle(this.machine(from), this.link(from, to), this.machine(to), port, protocol);
+  blocked(from: string, to: string, port: number, protocol: 'tcp' | 'udp', routed?: Routed): LinkFailure | null {
+    const marks = routed ? { routed } : NO_MARKS;
+    return obstacle(this.machine(from), this.link(from, to), this.machine(to), port, protocol, marks);
   }
 
   /** True if no fault affects a message to a port of a running daemon, or a reply to the same port of the sender. */

@@ -11,8 +11,10 @@
 import { memoized } from '../../lib/memoized.ts';
 import { numericHost } from '../../lib/numeric-host.ts';
 import { isIpv4 } from '../../lib/subnets.ts';
+import { addressInHosts, HOSTS_FILE } from '../../protocol/host-files.ts';
 import type { Hardware } from '../hardware/hardware.ts';
 import type { Random } from '../kernel/random.ts';
+import type { RuntimeState } from '../runtime/runtime.ts';
 import type { ResolveResult } from '../runtime/sockets.ts';
 import { publicAddress } from './internet.ts';
 import { addressOfPointer } from './ipv4.ts';
@@ -59,6 +61,11 @@ export function addressOfHost(hardware: Hardware, from: string, name: string): s
   const key = (name === 'localhost' ? from : name).replace(/\.$/, '').toLowerCase();
   const machine = Object.values(hardware.state.machines).find((one) => one.name.toLowerCase() === key);
   return machine?.address ?? publicAddress(key);
+}
+
+/** Looks a name up in a host's own `/etc/hosts`. */
+export function addressInHostsOf(disk: Pick<RuntimeState, 'bound'>, name: string): string | null {
+  return addressInHosts(disk.bound[HOSTS_FILE]?.['/']?.text ?? '', name);
 }
 
 function hostsFile(node: NodeNetwork, sandbox: Sandbox | null, key: string): string | string[] | null {

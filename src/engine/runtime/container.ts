@@ -348,3 +348,16 @@ export function execAction(step: 'exec_create' | 'exec_start', [command, ...args
 export function sharedNetworkOf({ mode }: ContainerConfig): string | null {
   return mode?.startsWith('container:') ? mode.slice('container:'.length) : null;
 }
+
+/** Returns true if a process in the container listens on the port of this address. */
+export function isListeningOn(
+  { listening, processes }: Container,
+  port: number,
+  protocol: string,
+  address: string,
+): boolean {
+  if (processes[0]?.isFinishing) return false;
+  return listening.some(
+    (socket) => socket.port === port && socket.protocol === protocol && (!socket.isLoopback || address === '127.0.0.1'),
+  );
+}

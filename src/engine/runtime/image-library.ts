@@ -74,12 +74,15 @@ export interface ImageLibrary {
   readonly commandProgram: Program;
   /** Runs a Dockerfile's `RUN` step to its end. `hasMounts`: it has files that are not simulated. */
   runStep(context: ProgramContext & { image: Image }, argv: readonly string[], hasMounts: boolean): StepOutcome;
+  /** Returns true if a real image has, or lacks, the file at this path just as this one does. */
+  knowsFile(image: Image, path: string): boolean;
   /** Runs a `RUN` step under the earlier rule `lenientBuilds`. */
   readonly buildProgram: Program;
   /** Returns the memory that a main process needs, or 0. Without `main`, it assumes that the image's server runs. */
   memoryNeed(config: ContainerConfig, image: Image, main?: ProcessState): number;
   /** Returns true if a stand-in plays the container's server. */
   runsStandIn(container: Container): boolean;
+  runsRegistry(container: Container): boolean;
   /** Returns the source file of the user's own page, if the container serves one. */
   ownPageOf(container: Container): string | undefined;
   /** Returns true if the container's server finishes its requests before it acts on this signal. */

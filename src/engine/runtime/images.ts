@@ -3,7 +3,6 @@
  * Simplified: pull time does not depend on image size.
  */
 
-import { CLUSTER_REGISTRY } from '../../docker/image-reference.ts';
 import type { PullRefusal } from '../../protocol/event-payloads.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -12,18 +11,28 @@ import type { Container, Image } from './container.ts';
 import type { PublishedPlatforms } from './image-library.ts';
 import { choosePlatform, noManifestText, platformOfHost, platformOfImage } from './platforms.ts';
 import {
+  asPulled,
   digestName,
   familiarName,
   findInRegistry,
   hasRepository,
   type ImageReference,
   isInContainer,
+  latestPush,
   parseReference,
   type Registry,
   storeInRegistry,
 } from './registry.ts';
-import { type Denial, denialOf, deniedPullText, domainOf, type Login } from './registry-access.ts';
-import { holdsImage, type RegistryContainer } from './registry-storage.ts';
+import {
+  type Denial,
+  denialOf,
+  deniedPullText,
+  dialError,
+  domainOf,
+  type Login,
+  type RegistryRoute,
+} from './registry-access.ts';
+import { digestIn, holdsImage, type RegistryContainer, writeImage } from './registry-storage.ts';
 import { done, failed, type RuntimeHost } from './runtime-host.ts';
 
 const PULL_TIME = { least: milliseconds(250), most: milliseconds(750) };
@@ -88,38 +97,57 @@ export class ImageStore {
     return [...this.state.images.values()].some((image) => image.digest === digest);
   }
 
+  /** Returns what this daemon finds at the address of a repository's registry. */
+  routeTo(repository: string): RegistryRoute {
+    const domain = domainOf(repository);
+    return domain === null ? { registries: [] } : this.host.registryAt(domain);
+  }
+
   /** Returns the image that a pull of this reference gets, or null. */
   inRegistry(reference: ImageReference): Image | null {
-    const image = findInRegistry(this.host.library, this.state.registry, reference);
-    return image && this.isServed(reference.repository, image) ? image : null;
-  }
-
-  /** Returns the latest push of each `name:tag` that can still be pulled: from this registry, if one is given. */
-  pushed(registry?: RegistryContainer): [name: string, image: Image][] {
-    return Object.entries(this.state.registry.pushed).filter(([name, image]) =>
-      this.isServed(name.slice(0, name.lastIndexOf(':')), image, registry),
-    );
-  }
-
-  private isServed(repository: string, image: Image, registry?: RegistryContainer): boolean {
-    if (!isInContainer(this.state.registry, repository, image)) return true;
-    if (registry) return holdsImage(registry, repository, image.digest);
-    return this.host.servesImage?.(repository, image.digest) === true;
-  }
-
-  /** Returns true if the image was pushed to a registry container, and none runs at that address now. */
-  isRegistryDown(reference: ImageReference): boolean {
     const { repository } = reference;
+    const { registries, isOnHost, failure } = this.routeTo(repository);
+    if (isOnHost) {
+      const image = failure === undefined ? this.pushedTo(registries, reference) : undefined;
+      return image ? asPulled(image, reference) : null;
+    }
     const image = findInRegistry(this.host.library, this.state.registry, reference);
-    if (!image || !isInContainer(this.state.registry, repository, image)) return false;
-    return !this.host.runsRegistry(domainOf(repository)!);
+    return image && this.isServed(registries, repository, image) ? image : null;
   }
 
-  /** Returns a note if a real daemon could not reach this repository's registry. Simplified: the transfer still works. */
-  absentRegistryNote(repository: string): string | null {
-    const domain = domainOf(repository);
-    if (!domain || !CLUSTER_REGISTRY.test(repository) || this.host.runsRegistry(domain)) return null;
-    return `swarmscope: no registry runs at ${domain}, so a real daemon would get "connection refused". The simulator goes on.`;
+  /** Returns each pushed `name:tag` that these registries have, or that depends on no registry's files. */
+  pushed(registries: readonly RegistryContainer[]): [name: string, image: Image][] {
+    return Object.keys(this.state.registry.pushed).flatMap((name) => {
+      const image = this.pushedTo(registries, parseReference(name)!);
+      return image ? [[name, image]] : [];
+    });
+  }
+
+  /** The latest push of a name may have gone to another registry on the same port. Then the files decide. */
+  private pushedTo(registries: readonly RegistryContainer[], reference: ImageReference): Image | undefined {
+    const { registry } = this.state;
+    const latest = latestPush(registry, reference);
+    if (latest && !isInContainer(registry, reference.repository, latest)) return latest;
+    const digests = registries.flatMap((one) => digestIn(one, reference) ?? []);
+    if (latest && digests.includes(latest.digest)) return latest;
+    return Object.values(registry.manifests).findLast(({ digest }) => digests.includes(digest));
+  }
+
+  private isServed(registries: readonly RegistryContainer[], repository: string, image: Image): boolean {
+    if (!isInContainer(this.state.registry, repository, image)) return true;
+    return registries.some((one) => holdsImage(one, repository, image.digest));
+  }
+
+  /** Returns the daemon's error if it reaches no registry for this reference, or null. */
+  unreachable(reference: ImageReference): string | null {
+    const { repository } = reference;
+    const { registries, failure } = this.routeTo(repository);
+    if (failure !== undefined || registries.length > 0) return failure ?? null;
+    // A domain name has led to a registry container that no longer runs.
+    const latest = latestPush(this.state.registry, reference);
+    const domain = domainOf(repository) ?? '';
+    const isGone = latest && isInContainer(this.state.registry, repository, latest);
+    return isGone ? dialError(domain, domain.split(':')[0]!, 'connect: connection refused') : null;
   }
 
   hasRepository(repository: string): boolean {
@@ -140,7 +168,7 @@ export class ImageStore {
 
   /** Returns why a registry refuses this login for a repository, or null. */
   denial(repository: string, login: Login | null): Denial | null {
-    return denialOf(repository, login, this.host.registryUsers, this.kernel.earlier);
+    return denialOf(repository, login, this.routeTo(repository), this.kernel.earlier);
   }
 
   /** Returns why the registry would not hand out an image, apart from its absence, or null. */
@@ -151,6 +179,8 @@ export class ImageStore {
   ): { reason: PullRefusal; message: string } | null {
     const reference = parseReference(text);
     if (!reference) return null;
+    const { failure } = this.routeTo(reference.repository);
+    if (failure !== undefined) return { reason: 'no-registry', message: failure };
     const denial = this.denial(reference.repository, login);
     if (denial) return { reason: denial, message: deniedPullText(reference.repository, reference.tag, denial) };
     const image = this.inRegistry(reference);
@@ -253,7 +283,8 @@ export class ImageStore {
     if (!image || !reference) return;
     const { isLocal: _, ...pushed } = image;
     this.state.images.set(name, pushed);
-    const isStored = this.host.storePush?.(reference, pushed) === true;
+    const [first] = this.routeTo(reference.repository).registries;
+    const isStored = first !== undefined && writeImage(first, reference, pushed);
     const isLasting = !isStored || this.kernel.earlier.includes('lastingRegistries');
     storeInRegistry(this.state.registry, reference, pushed, !isLasting);
   }

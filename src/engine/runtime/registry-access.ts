@@ -1,14 +1,14 @@
 /**
- * Which pulls and pushes need a login. `distribution: registry/auth/htpasswd`, `moby: registry/auth.go`
+ * How a daemon reaches a registry, and which pulls and pushes need a login. `distribution: registry/auth/htpasswd`, `moby: registry/auth.go`
  *
- * A registry in the cluster checks its `htpasswd` file. It is found by its published port, and the daemon's requests to
- * it do not cross the simulated network.
+ * A registry in the cluster checks its `htpasswd` file.
  * Simplified: outside the cluster, a repository needs a login if its name contains `private`, and any login is accepted.
  */
 import { decodeBase64Text } from '../../lib/base64.ts';
 import { acceptsLogin } from '../../lib/htpasswd.ts';
 import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import type { ContainerConfig } from './container.ts';
+import type { RegistryContainer } from './registry-storage.ts';
 
 export interface Login {
   username: string;
@@ -17,8 +17,16 @@ export interface Login {
 
 export type Denial = 'no-login' | 'wrong-login';
 
-/** Returns the `htpasswd` file of the registry that is published on this port, or null if none asks for a login. */
-export type RegistryUsers = (port: number) => string | null;
+/** What a daemon finds at a registry's address. */
+export interface RegistryRoute {
+  readonly registries: readonly RegistryContainer[];
+  /** Nothing but these containers answers there. */
+  readonly isOnHost?: true;
+  /** The daemon's error if it reaches no registry. */
+  readonly failure?: string;
+  /** What the simulator assumes. */
+  readonly note?: string;
+}
 
 const PUBLIC_REGISTRY =
   /(^|\.)(docker\.io|ghcr\.io|gcr\.io|quay\.io|k8s\.io|gitlab\.com|elastic\.co|microsoft\.com|lscr\.io|ecr\.aws)$/;
@@ -49,21 +57,18 @@ export function isClusterDomain(domain: string | null): domain is string {
   return domain !== null && !PUBLIC_REGISTRY.test(domain);
 }
 
-function usersAt(domain: string | null, users: RegistryUsers): string | null {
-  if (!isClusterDomain(domain)) return null;
-  const port = domain.split(':')[1];
-  return port ? users(Number(port)) : (users(443) ?? users(80));
-}
-
 /** Returns why a registry refuses this login for a repository, or null. */
 export function denialOf(
   repository: string,
   login: Login | null,
-  users: RegistryUsers,
+  { registries, isOnHost }: RegistryRoute,
   earlier: EarlierRules = [],
 ): Denial | null {
-  const file = usersAt(domainOf(repository), users);
-  if (file === null) return /(^|[/._-])private/.test(repository) && !login ? 'no-login' : null;
+  const [file] = registries.flatMap(({ config, files }) => {
+    const path = usersPathOf(config);
+    return path === null ? [] : (files.read(path) ?? '');
+  });
+  if (file === undefined) return !isOnHost && /(^|[/._-])private/.test(repository) && !login ? 'no-login' : null;
   if (!login) return 'no-login';
   return acceptsLogin(file, login.username, login.password, earlier.includes('uncheckedHashesAndNames'))
     ? null
@@ -88,9 +93,8 @@ export function deniedPullText(repository: string, tag: string, denial: Denial):
   return `Head "${registryUrl(domain)}${repository.slice(domain.length + 1)}/manifests/${tag}": ${DENIAL_TEXT[denial]}`;
 }
 
-/** The daemon's error for a registry in the cluster that is not running. */
-export function refusedText(repository: string): string {
-  const domain = domainOf(repository)!;
-  const address = domain.replace(/^localhost/, '127.0.0.1') + (domain.includes(':') ? '' : ':443');
-  return `Get "${registryUrl(domain)}": dial tcp ${address}: connect: connection refused`;
+/** The daemon's error for a failed connection to a registry. `address` is null if the name has none. */
+export function dialError(domain: string, address: string | null, why: string): string {
+  const target = address === null ? '' : ` ${address}:${domain.split(':')[1] ?? 443}`;
+  return `Get "${registryUrl(domain)}": dial tcp${target}: ${why}`;
 }

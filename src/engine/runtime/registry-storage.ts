@@ -1,6 +1,6 @@
 /**
  * The files in which a registry container keeps what is pushed to it. `distribution: registry/storage/paths.go`
- * Simplified: only link files are written, and a pull reads only that of the manifest.
+ * Simplified: only link files are written, and a pull reads only those of the tag and the manifest.
  */
 import type { ContainerConfig, Image } from './container.ts';
 import type { ContainerFiles } from './container-files.ts';
@@ -9,6 +9,7 @@ import type { ImageReference } from './registry.ts';
 export interface RegistryContainer {
   config: Pick<ContainerConfig, 'env'>;
   files: ContainerFiles;
+  onWrite?(): void;
 }
 
 const ROOT_VARIABLE = 'REGISTRY_STORAGE_FILESYSTEM_ROOTDIRECTORY=';
@@ -27,10 +28,17 @@ export function holdsImage(registry: RegistryContainer, repository: string, dige
   return registry.files.stat(`${folderOf(registry, repository)}/${revisionOf(digest)}/link`) !== null;
 }
 
+/** Returns the digest that a reference has in this registry, or null. */
+export function digestIn(registry: RegistryContainer, { repository, tag, digest }: ImageReference): string | null {
+  const wanted = digest ?? registry.files.read(`${folderOf(registry, repository)}/_manifests/tags/${tag}/current/link`);
+  return wanted !== null && holdsImage(registry, repository, wanted) ? wanted : null;
+}
+
 /** Returns true if the image now depends on these files. The registry's settings may have chosen another storage. */
 export function writeImage(registry: RegistryContainer, { repository, tag }: ImageReference, image: Image): boolean {
   const { config, files } = registry;
   const { id, digest } = image;
+  registry.onWrite?.();
   const links = [
     [`_layers/${id.replace(':', '/')}`, id],
     [revisionOf(digest), digest],

@@ -90,15 +90,23 @@ export function initialRegistry(): Registry {
   return { pushed: {}, manifests: {}, inContainers: {}, own: {} };
 }
 
+export function latestPush(registry: Registry, reference: ImageReference): Image | undefined {
+  const { repository, digest } = reference;
+  return digest === null
+    ? ownValue(registry.pushed, storedName(familiarName(reference)))
+    : ownValue(registry.manifests, storedName(digestName(repository, digest)));
+}
+
+export function asPulled(image: Image, reference: ImageReference): Image {
+  return { ...image, tags: [familiarName(reference)], isTagged: reference.digest === null };
+}
+
 /** Returns the image that a pull of this reference gets, or null. A digest overrides the tag. */
 export function findInRegistry(library: ImageLibrary, registry: Registry, reference: ImageReference): Image | null {
   const { repository, digest } = reference;
   const name = familiarName(reference);
-  const pushed =
-    digest === null
-      ? ownValue(registry.pushed, storedName(name))
-      : ownValue(registry.manifests, storedName(digestName(repository, digest)));
-  if (pushed) return { ...pushed, tags: [name], isTagged: digest === null };
+  const pushed = latestPush(registry, reference);
+  if (pushed) return asPulled(pushed, reference);
   // A service that was pinned before the name became someone's own keeps its image.
   const isOwn = Object.hasOwn(registry.own, name) && digest !== digestOf(reference);
   const isPublished = library.isPublished(reference) && isOffered(library, registry, repository, reference.tag);

@@ -3,15 +3,14 @@
 import type { ParseResult } from '../../lib/go-template/parse-result.ts';
 import type { CommandFact } from '../../protocol/command-report.ts';
 import type { StoreReader } from '../store/store.ts';
-import type { Container, HostFolder, Image, LogLine, Volume } from './container.ts';
+import type { Container, HostFolder, LogLine, Volume } from './container.ts';
 import type { FileTree } from './container-files.ts';
 import type { ContainerNetwork } from './container-network.ts';
 import type { DataLedger } from './data-ledger.ts';
 import type { ImageLibrary } from './image-library.ts';
 import type { OutsideStorage } from './outside-storage.ts';
 import type { ProcessNetwork } from './program.ts';
-import type { ImageReference } from './registry.ts';
-import type { RegistryUsers } from './registry-access.ts';
+import type { RegistryRoute } from './registry-access.ts';
 import type { WiringSource } from './wiring.ts';
 
 export type RuntimeError = { kind: 'not-found' | 'conflict' | 'invalid' | 'no-space'; message: string };
@@ -55,13 +54,8 @@ export interface RuntimeHost {
   memoryBytes(): number;
   /** Returns the machine's architecture, as `uname -m` prints it. */
   architecture(): string;
-  registryUsers: RegistryUsers;
-  /** Returns true if a registry in the cluster is published at this `host[:port]`. */
-  runsRegistry(domain: string): boolean;
-  /** Records a push in the storage of a registry that runs in the cluster. Returns true if the image depends on that. */
-  storePush?(reference: ImageReference, image: Image): boolean;
-  /** Returns true if a running registry at the repository's address has this image in its storage. */
-  servesImage?(repository: string, digest: string): boolean;
+  /** Returns what this machine's daemon finds at a registry's `host[:port]`. */
+  registryAt(domain: string): RegistryRoute;
   /** Returns true if the disk is full, so that images and containers cannot be created. */
   isDiskFull?(): boolean;
   /** Reports the result of the operation started with `token`. For an exec, the value is its exit code. */

@@ -159,7 +159,7 @@ export class Runtime {
       allocate: (container, bytes, isExec) => this.allocate(container, bytes, isExec),
       architecture: () => host.architecture(),
       pushed: (container) =>
-        this.images.pushed({ config: container.config, files: this.filesOf(container) }).map(([name]) => name),
+        this.images.pushed([{ config: container.config, files: this.filesOf(container) }]).map(([name]) => name),
       inference: host.inference,
       finishesOn: (container, signal) =>
         !kernel.earlier.includes('briefConnections') &&

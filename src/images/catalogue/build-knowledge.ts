@@ -79,7 +79,7 @@ export class BuildKnowledge {
     this.base = isScratch ? 'scratch' : isVariantKnown ? knownBaseOf(image) : null;
     this.instructions = steps.flatMap((step) => instructionOf(step) ?? []).reverse();
     this.mentioned = new Set(unknown.flatMap(({ createdBy }) => createdBy.split(/[\s/]/)));
-    const hasKnownStart = isScratch || history.at(-1)?.createdBy.startsWith('ADD rootfs') === true;
+    const hasKnownStart = isScratch || (history.at(-1)?.createdBy.startsWith('ADD rootfs') ?? true);
     const isListed = isScratch || (this.base !== null && isOfficial(image) && !OLD_RELEASE.test(origin ?? ''));
     this.isComplete = hasKnownStart && isListed && unknown.length === 0;
     const firstUse = this.instructions.find((text) => /^(WORKDIR|COPY|ADD) /.test(text));
@@ -138,7 +138,7 @@ export class BuildKnowledge {
     const named = new RegExp(`^(ARG|ENV)( .*)? ${name}([= ]|$)`);
     const [declaration, ...others] = this.instructions.filter((text) => named.test(text));
     if (declaration === undefined) return name === 'HOME' || (value === null && this.repository === this.base);
-    // The builder keeps the first default of an argument, even in a later stage.
+    // Under the earlier rule `standInCode`, an argument keeps its first default, even in a later stage.
     const hasOwnValue = declaration === `ARG ${name}` || (value !== null && declaration.includes(value));
     return others.length === 0 && hasOwnValue && !/[$\\]/.test(declaration);
   }

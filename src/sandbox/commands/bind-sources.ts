@@ -29,6 +29,8 @@ export const SYSTEM_PATH = new RegExp(
   ].join('|')})?$`,
 );
 
+const NAMES_IMAGE = /^(GET \/distribution|POST \/(auth|build|images|services))\b/;
+
 const normal = (source: string): string => resolvePath('/', source);
 const fits = (texts: readonly (string | null)[]): boolean =>
   texts.reduce((sum, text) => sum + (text?.length ?? 0), 0) <= MAX_CHARACTERS;
@@ -74,6 +76,14 @@ export class BindSources {
     this.pull(source);
     if (creates && !this.#exists(root)) this.#files.makeDirectory(root);
     this.push(source);
+  }
+
+  /** Shares the hosts file if it has an entry for a name that a request uses as a registry's, which the daemon resolves. */
+  shareNamesIn(request: ApiRequest): void {
+    const names = (this.#files.read(HOSTS_FILE) ?? '').match(/(?<=\s)[a-z][\w.-]*/gi) ?? [];
+    const own = names.filter((name) => name !== 'localhost' && name !== this.#host);
+    const text = own.length > 0 ? JSON.stringify([request.path, request.query, request.body]) : '';
+    if (own.some((name) => text.includes(name)) && !this.isAssumed(HOSTS_FILE)) this.share(HOSTS_FILE);
   }
 
   /** Takes over what containers have written and deleted. */
@@ -205,8 +215,9 @@ export function shareSources(
   request: ApiRequest,
   isLocal: boolean,
 ): ApiRequest {
-  if (request.method !== 'POST') return request;
   const all = [...hosts.values()];
+  if (NAMES_IMAGE.test(`${request.method} ${request.path}`)) for (const one of all) one.shareNamesIn(request);
+  if (request.method !== 'POST') return request;
   const body = (request.body ?? {}) as Mounting;
   const isService = request.path.startsWith('/services/');
   const isShareable = (source: string): boolean => !all.some((one) => one.isAssumed(source));

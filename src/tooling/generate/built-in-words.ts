@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { exampleFiles } from '../../content/examples/example-files.ts';
 import { scenarios } from '../../content/scenarios/scenarios.ts';
-import { INSTRUCTION_NAMES } from '../../engine/dockerd/dockerfile.ts';
+import { INSTRUCTION_NAMES } from '../../engine/dockerd/build/dockerfile.ts';
 import { credentialsIn } from '../../stacks/masking/credentials.ts';
 import { isIdentifier, isPlainWord, wordsOf } from '../../stacks/masking/harmless-words.ts';
 import { mapPlaces } from '../../stacks/masking/json-places.ts';

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { onlyReads } from '../../../protocol/command-report.ts';
 import type { FindingFigures } from '../../../protocol/finding.ts';
-import { immutableAdvice } from '../../words/container-remedies.ts';
+import { immutableAdvice, registryAdvice } from '../../words/container-remedies.ts';
 import { outageRemedy } from '../../words/findings/outage-text.ts';
 import {
   anyAddressCause,
@@ -368,6 +368,8 @@ export function explainRefusal(
         'docker volume ls',
         node,
       );
+    case 'no-registry':
+      return explain(...registryAdvice(name, node), 'docker service ls', node);
     case 'no-image':
       return explain(
         orSimilar(t`The registry has no image ${name} that ${node} may pull.`),

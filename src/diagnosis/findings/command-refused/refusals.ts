@@ -57,6 +57,7 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
   ['no-config', /config not found: (?<name>\S+)$/],
   ['no-container', /No such container: (?<name>\S+)$/],
   ['no-volume', /^get (?<name>\S+): no such volume$/],
+  ['no-registry', /Get "https?:\/\/(?<name>[^/]+)\/v2\/": dial tcp/],
   ['no-image', /pull access denied for (?<name>\S+), repository does not exist/],
   ['no-image', /manifest for (?<name>\S+) not found: manifest unknown/],
   [

@@ -4,7 +4,10 @@ import { hasCurrentSpec, type TaskRecord } from '../../facts/history/task-record
 import { serviceRule } from '../rule.ts';
 
 const lackedImage = ({ failure, pullRefusal }: TaskRecord): boolean =>
-  failure?.kind === 'rejected' && !failure.wasDiskFull && !pullRefusal && failure.error.includes('No such image');
+  failure?.kind === 'rejected' &&
+  !failure.wasDiskFull &&
+  (pullRefusal ?? 'no-registry') === 'no-registry' &&
+  failure.error.includes('No such image');
 
 export const imageNotShared = serviceRule<'image-not-shared'>((service, situation) => {
   const history = situation.historyOf(service);
@@ -19,5 +22,10 @@ export const imageNotShared = serviceRule<'image-not-shared'>((service, situatio
   // `holder` runs a task, so it has the image. The note ends once a task starts on a node that lacked it.
   if (!holder || started.some(({ node }) => lacking.includes(node ?? ''))) return null;
   const since = earliest(rejected.map(({ failure }) => failure?.streakSince));
-  return { severity: 'note', since, figures: { image: service.image, holder, lacking } };
+  const lacksRegistry = rejected.at(-1)?.pullRefusal === 'no-registry';
+  return {
+    severity: 'note',
+    since,
+    figures: { image: service.image, holder, lacking, ...(lacksRegistry && { lacksRegistry }) },
+  };
 });

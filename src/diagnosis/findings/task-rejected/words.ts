@@ -1,8 +1,8 @@
 /** The user-facing text for the finding that a task's container cannot start. `figures` is the data from rule.ts. */
 import { plural, t } from '@lingui/core/macro';
-import { CLUSTER_REGISTRY } from '../../../docker/image-reference.ts';
+import { REGISTRY_ON_HOST } from '../../../docker/image-reference.ts';
 import type { FindingFigures } from '../../../protocol/finding.ts';
-import { bindAdvice, loginAdvice, platformAdvice } from '../../words/container-remedies.ts';
+import { bindAdvice, loginAdvice, platformAdvice, registryAdvice } from '../../words/container-remedies.ts';
 import { errorText, shortImageName } from '../../words/docker-terms.ts';
 import { runCommand } from '../../words/findings/remedy.ts';
 import { type Explanation, explanationOf, type FindingTextBuilder } from '../../words/findings/words.ts';
@@ -51,7 +51,7 @@ function rejection(
   const why = error.replace(/^.*: /, '');
   switch (reason) {
     case 'no-image':
-      if (!similar && CLUSTER_REGISTRY.test(image)) return notInOwnRegistry(image, error);
+      if (!similar && REGISTRY_ON_HOST.test(image)) return notInOwnRegistry(image, error);
       return {
         cause: similar
           ? t`The node cannot pull ${image}: did you mean ${similar}?`
@@ -64,6 +64,8 @@ function rejection(
           t`In a stack, correct the file too. An image that you built has to be pushed to a registry.`,
         ],
       };
+    case 'no-registry':
+      return explanationOf(registryAdvice(image, node));
     case 'no-login':
     case 'wrong-login':
       return explanationOf(loginAdvice(reason, pinned));

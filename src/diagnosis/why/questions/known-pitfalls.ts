@@ -10,6 +10,7 @@ import {
   loginAdvice,
   memoryAdvice,
   platformAdvice,
+  registryAdvice,
   wrongPlatformAdvice,
 } from '../../words/container-remedies.ts';
 import { dropRemedy } from '../../words/network-remedies.ts';
@@ -29,6 +30,7 @@ export function adviceFor(event: TraceEvent): string[] {
     case 'container.wrong-platform':
       return wrongPlatformAdvice(event.data, node);
     case 'image.refused':
+      if (event.data.reason === 'no-registry') return registryAdvice(event.data.image, node);
       return event.data.reason === 'platform' ? platformAdvice() : loginAdvice(event.data.reason, event.data.image);
     case 'scheduler.unfit':
       return event.data.explanation.includes('unsupported platform') ? platformAdvice() : [];

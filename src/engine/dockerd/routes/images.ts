@@ -9,7 +9,7 @@ import type { Filters } from '../../manager/controlapi/control-request.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import { parsePlatform } from '../../runtime/platforms.ts';
 import { digestName, familiarName, type ImageReference, layersOf, parseReference } from '../../runtime/registry.ts';
-import { DENIAL_TEXT, type Login, readLogin, refusedText, registryUrl } from '../../runtime/registry-access.ts';
+import { DENIAL_TEXT, type Login, readLogin, registryUrl } from '../../runtime/registry-access.ts';
 import { imageInspect, imageSummary, type NamedImage, namedImages } from '../convert/image.ts';
 import { unixSeconds } from '../convert/time.ts';
 import type { Daemon } from '../daemon.ts';
@@ -111,7 +111,7 @@ export const pullImage: Route = {
     if (image) {
       const id = named.includes('@') ? named.slice(named.indexOf('@') + 1) : named.slice(named.lastIndexOf(':') + 1);
       daemon.stream(call);
-      noteAbsentRegistry(daemon, call, familiarRepository(reference));
+      noteAssumedRegistry(daemon, call, familiarRepository(reference));
       daemon.host.chunk(call.id, { json: { status: `Pulling from ${reference.path}`, id } });
       reportLayers(daemon, call, 'Pulling fs layer');
     }
@@ -146,9 +146,9 @@ interface Pulling {
   readonly layers: readonly string[];
 }
 
-function noteAbsentRegistry({ host }: Daemon, call: Call, repository: string): void {
-  const status = host.runtime.images.absentRegistryNote(repository);
-  if (status !== null) host.chunk(call.id, { json: { status } });
+function noteAssumedRegistry({ host }: Daemon, call: Call, repository: string): void {
+  const { note } = host.runtime.images.routeTo(repository);
+  if (note !== undefined) host.chunk(call.id, { json: { status: note } });
 }
 
 function reportLayers(daemon: Daemon, call: Call, status: string): void {
@@ -161,7 +161,8 @@ export function absent(daemon: Daemon, reference: ImageReference | null): string
   if (!reference) return 'invalid reference format';
   const { repository, tag, digest } = reference;
   const { images } = daemon.host.runtime;
-  if (images.isRegistryDown(reference)) return refusedText(repository);
+  const failure = images.unreachable(reference);
+  if (failure !== null) return failure;
   if (!images.hasRepository(repository))
     return `pull access denied for ${repository}, repository does not exist or may require 'docker login': denied: requested access to the resource is denied`;
   const name = digest === null ? `${repository}:${tag}` : digestName(repository, digest);
@@ -292,7 +293,9 @@ export const pushImage: Route = {
         call,
         `An image does not exist locally with the tag: ${named.slice(0, named.lastIndexOf(':'))}`,
       );
-    noteAbsentRegistry(daemon, call, familiarRepository(reference));
+    const { failure } = daemon.host.runtime.images.routeTo(named);
+    if (failure !== undefined) return daemon.endStream(call, failure);
+    noteAssumedRegistry(daemon, call, familiarRepository(reference));
     call.partial = { named, isPresent: false, layers: layersOf(image) };
     reportLayers(daemon, call, 'Preparing');
     const denial = daemon.host.runtime.images.denial(`${reference.domain}/${reference.path}`, loginOf(call));
@@ -305,6 +308,8 @@ export const pushImage: Route = {
       const { runtime } = daemon.host;
       const image = runtime.images.find(named);
       if (!image) return daemon.endStream(call, `tag does not exist: ${named}`);
+      const { failure } = runtime.images.routeTo(named);
+      if (failure !== undefined) return daemon.endStream(call, failure);
       runtime.images.push(named);
       reportLayers(daemon, call, 'Pushed');
       const tag = named.slice(named.lastIndexOf(':') + 1);
@@ -337,6 +342,8 @@ export const login: Route = {
         `Get "https://${serveraddress.includes('docker.io') || serveraddress === '' ? 'registry-1.docker.io' : serveraddress}/v2/": unauthorized: incorrect username or password`,
       );
     const domain = serveraddress.replace(/^https?:\/\/|\/.*$/g, '');
+    const { failure } = daemon.host.runtime.images.routeTo(`${domain}/`);
+    if (failure !== undefined) throw serverError(failure);
     if (daemon.host.runtime.images.denial(`${domain}/`, { username, password }))
       throw unauthorized(`login attempt to ${registryUrl(domain)} failed with status: 401 Unauthorized`);
     daemon.reply(call, { IdentityToken: '', Status: 'Login Succeeded' });

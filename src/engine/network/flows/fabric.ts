@@ -25,7 +25,7 @@ import type { Envelope, Hardware } from '../../hardware/hardware.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Random } from '../../kernel/random.ts';
 import { Renewal } from '../../kernel/renewal.ts';
-import type { Container } from '../../runtime/container.ts';
+import { type Container, isListeningOn } from '../../runtime/container.ts';
 import type { Cpu } from '../../runtime/cpu.ts';
 import type { ProcessMessage } from '../../runtime/program.ts';
 import type {
@@ -832,12 +832,8 @@ export class Fabric {
 
   /** Returns true if a process in the container listens on the port of this address. */
   isListening(machine: string, container: string, port: number, protocol: Transport, address: string): boolean {
-    const { listening = [], processes } = this.host.container(machine, container) ?? {};
-    if (processes?.[0]?.isFinishing) return false;
-    return listening.some(
-      (socket) =>
-        socket.port === port && socket.protocol === protocol && (!socket.isLoopback || address === '127.0.0.1'),
-    );
+    const found = this.host.container(machine, container);
+    return found ? isListeningOn(found, port, protocol, address) : false;
   }
 
   /** Returns why no process in the container listens on the port. */

@@ -1,7 +1,7 @@
 /** Puts a stack's private images (own registry, or login needed) on every host, unless the user chose `missing`. */
 
 import type { ServiceSpec } from '../../../docker/engine-api.ts';
-import { CLUSTER_REGISTRY } from '../../../docker/image-reference.ts';
+import { REGISTRY_ON_HOST } from '../../../docker/image-reference.ts';
 import { parseReference } from '../../../engine/runtime/registry.ts';
 import { denialOf } from '../../../engine/runtime/registry-access.ts';
 import { isPublished } from '../../../images/catalogue/published.ts';
@@ -18,7 +18,7 @@ export function supplyImages(start: Start, { specs, choices }: HostNeeds): Suppl
     // A mistyped name must still fail.
     if (!reference || !isPublished(reference)) continue;
     const { repository } = reference;
-    if (CLUSTER_REGISTRY.test(repository) || denialOf(repository, null, () => null)) addTo(users, image, spec);
+    if (REGISTRY_ON_HOST.test(repository) || denialOf(repository, null, { registries: [] })) addTo(users, image, spec);
   }
   const assumptions = [...users].map(([image, services]) => {
     const value = chosen(choices, `external:image ${image}`, OPTIONS) ?? 'present';

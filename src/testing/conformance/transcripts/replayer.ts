@@ -28,6 +28,12 @@ const COMMAND_TIMEOUT_SECONDS = 600;
 const TIMED_OUT = 124;
 const TIMED_OUT_MARGIN_SECONDS = 5;
 
+/**
+ * The recorded swarms had a registry beside their hosts. In the simulator, only a domain name leads outside the cluster.
+ * This one is as long as the address, which keeps the columns of tables.
+ */
+const REGISTRY = { recorded: '192.168.99.254:5000', simulated: 'images.lab.org:5000' };
+
 /** Returns the initial cluster of a recording. */
 export function startOf(transcript: Transcript, seed = 1): Start {
   const managers = transcript.swarm?.managers ?? 0;
@@ -131,8 +137,15 @@ class TranscriptReplayer {
   ): Promise<{ exit: number; screen: string[]; took: number }> {
     const startedAt = this.#now;
     const text = command.replace(/\{\{save:(\w+)\}\}/g, (_, name: string) => this.#saved.get(name) ?? '');
-    const result = await this.#runner.run(host, text, this.#transcript.columns, timeout);
-    return { ...result, took: rounded(this.#now - startedAt) };
+    const { recorded, simulated } = REGISTRY;
+    const result = await this.#runner.run(
+      host,
+      text.replaceAll(recorded, simulated),
+      this.#transcript.columns,
+      timeout,
+    );
+    const screen = result.screen.map((line) => line.replaceAll(simulated, recorded));
+    return { ...result, screen, took: rounded(this.#now - startedAt) };
   }
 
   #injectFault(fault: NonNullable<TranscriptStep['fault']>, machine: string): void {

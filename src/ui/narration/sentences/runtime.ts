@@ -25,6 +25,7 @@ export const runtimeSentences: SentenceTable<RuntimePayloads> = {
     ),
   'image.refused': ({ reason, platform }, { host, image }) => {
     const why = {
+      'no-registry': t`It reaches no registry at that address.`,
       'no-login': t`The registry requires a login, and the node has none.`,
       'wrong-login': t`The registry rejected the login.`,
       platform: t`The registry has no variant of it for ${platform}.`,

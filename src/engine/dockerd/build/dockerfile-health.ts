@@ -1,7 +1,7 @@
 /** Reads a Dockerfile's `HEALTHCHECK`. `moby/buildkit: frontend/dockerfile/instructions/parse.go parseHealthcheck` */
-import { parseDuration } from '../../lib/go-template/go-duration.ts';
-import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
-import type { HealthCheck } from '../runtime/container.ts';
+import { parseDuration } from '../../../lib/go-template/go-duration.ts';
+import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
+import type { HealthCheck } from '../../runtime/container.ts';
 
 const DURATIONS = new Map<string, 'interval' | 'timeout' | 'startPeriod' | 'startInterval'>([
   ['interval', 'interval'],

@@ -6,7 +6,7 @@
 import type { ArchiveEntry } from '../../../lib/archive.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Image } from '../../runtime/container.ts';
-import { ContainerFiles, type FileTree, NO_MOUNTS } from '../../runtime/container-files.ts';
+import { ContainerFiles, type FileTree, fileNode, NO_MOUNTS } from '../../runtime/container-files.ts';
 import type { ImageLibrary } from '../../runtime/image-library.ts';
 
 /**
@@ -22,10 +22,7 @@ export function withCopied(
   now: Micros,
 ): FileTree {
   const tree: FileTree = { ...image.files };
-  const config = { mounts: [], workingDir: image.workingDir ?? '', image: image.tags[0] ?? '', hostname: '' };
-  const files = new ContainerFiles({ config, files: tree, createdAt: now }, NO_MOUNTS, now, () =>
-    library.filesOf(config, image),
-  );
+  const files = viewOf(library, image, tree, now);
   const matches = sources.flatMap((source) => matching(entries, trimmed(source)));
   const targetPath = files.resolve(target);
   // The target is a directory if it ends in `/` or `.`, gets several files, or is one already.
@@ -37,6 +34,43 @@ export function withCopied(
     if (entry.text !== null) files.write(to, entry.text);
   }
   return tree;
+}
+
+/** Returns the files of a stage or an image, from which `COPY --from` takes. `hasBase` includes those of its base. */
+export function entriesOf(library: ImageLibrary, image: Image, hasBase: boolean): ArchiveEntry[] {
+  const base = Object.entries(hasBase ? library.filesOf(configOf(image), image) : {});
+  const tree = { ...Object.fromEntries(base.map(([path, text]) => [path, fileNode(text, 0)])), ...image.files };
+  return Object.entries(tree).flatMap(([path, { text, mode, gone }]) =>
+    gone ? [] : { path: path.slice(1), text, mode },
+  );
+}
+
+/** Returns the sources, other than patterns, that a stage or an image does not hold. They are relative to its root. */
+export function absentFrom(library: ImageLibrary, image: Image, sources: readonly string[]): string[] {
+  const files = viewOf(library, image, { ...image.files }, 0);
+  files.makeFolder('.', true);
+  return sources.flatMap((source) =>
+    PATTERN.test(source) || files.stat(`/${source}`) ? [] : files.realPath(`/${source}`),
+  );
+}
+
+/** Returns the first source, other than a pattern or an address, that the build context does not hold. */
+export function absentFromContext(entries: readonly ArchiveEntry[], sources: readonly string[]): string | undefined {
+  return sources
+    .filter((source) => !/^https?:/.test(source) && !PATTERN.test(source))
+    .map(trimmed)
+    .find((path) => path !== '' && !entries.some((entry) => `${entry.path}/`.startsWith(`${path}/`)));
+}
+
+const PATTERN = /[*?[]/;
+
+const configOf = ({ workingDir = '', tags }: Image) => ({ mounts: [], workingDir, image: tags[0] ?? '', hostname: '' });
+
+function viewOf(library: ImageLibrary, image: Image, tree: FileTree, now: Micros): ContainerFiles {
+  const config = configOf(image);
+  return new ContainerFiles({ config, files: tree, createdAt: now }, NO_MOUNTS, now, () =>
+    library.filesOf(config, image),
+  );
 }
 
 /** Normalizes `./a/` to `a`. `.` and `/` become empty, meaning the whole context. */

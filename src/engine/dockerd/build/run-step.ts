@@ -12,7 +12,7 @@ import type { ImageLibrary } from '../../runtime/image-library.ts';
 import { platformOfImage } from '../../runtime/platforms.ts';
 import type { ProgramContext } from '../../runtime/program.ts';
 import { runcFailed } from '../../runtime/validate-config.ts';
-import { type Instruction, listOf } from '../dockerfile.ts';
+import { type Instruction, listOf } from './dockerfile.ts';
 
 export interface RunStep {
   readonly library: ImageLibrary;
