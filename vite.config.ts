@@ -5,7 +5,7 @@ import { defineConfig, type Plugin } from 'vite';
 import { inLanguage } from './src/content/locales/plugin.ts';
 import { englishMacros } from './src/tooling/english-macros.mjs';
 import { ariaLocales } from './src/tooling/plugins/aria-locales.ts';
-import { BINARY_PACKAGES, binaries } from './src/tooling/plugins/binaries.mjs';
+import { binaries, binaryPackages } from './src/tooling/plugins/binaries.mjs';
 import { contentSecurityPolicy } from './src/tooling/plugins/content-security-policy.ts';
 import { inlineAssets } from './src/tooling/plugins/inline-assets.ts';
 import { inlinePassages } from './src/tooling/plugins/inline-passages.ts';
@@ -39,7 +39,7 @@ const workerChunks = [
 /** `npm run build:single`: everything in one page, which also works from a disk. */
 const isSingle = process.env.SWARMSCOPE_SINGLE === '1';
 
-const notices = createNotices([...STYLE_PACKAGES, ...BINARY_PACKAGES]);
+const notices = createNotices([...STYLE_PACKAGES, ...(await binaryPackages())]);
 const workerPlugins = (): Plugin[] => [...sourcePlugins(), notices.collect];
 
 const single = {

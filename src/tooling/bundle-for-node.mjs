@@ -5,7 +5,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { rolldown } from 'rolldown';
 import { englishMacros } from './english-macros.mjs';
 import { root } from './ensure.mjs';
-import { BINARY_PACKAGES, binaries } from './plugins/binaries.mjs';
+import { binaries, binaryPackages } from './plugins/binaries.mjs';
 import { createNotices, NOTICES_FILE } from './site/notices.mjs';
 
 const ENTRIES = {
@@ -23,7 +23,7 @@ const TYPED_FOLDERS = ['node', 'protocol', 'scripting'];
 /** @param {string} folder is replaced */
 export async function bundleForNode(folder) {
   rmSync(folder, { recursive: true, force: true });
-  const notices = createNotices(BINARY_PACKAGES);
+  const notices = createNotices(await binaryPackages());
   const bundle = await rolldown({
     cwd: root,
     input: ENTRIES,

@@ -97,6 +97,15 @@ export interface HostCalls {
   randomBytes(count: number): string;
   /** Returns the bytes that the JavaScript heap uses, and the container's limit or else the host's memory. */
   memory(): { used: number; total: number };
+  /** The host's processors, kernel, load and memory, as `node:os` reports them. */
+  system(): {
+    cpus: number;
+    release: string;
+    uptimeSeconds: number;
+    load: number;
+    totalBytes: number;
+    freeBytes: number;
+  };
   /** Without the loopback. Addresses have a mask length. */
   interfaces(): { name: string; address: string; mac: string }[];
 
@@ -178,6 +187,7 @@ export type GuestEvent =
 
 /** The packages that the guest provides. An image that needs another one stays a stand-in. */
 export const PACKAGES: readonly string[] = [
+  'body-parser',
   'cors',
   'dotenv',
   'escape-html',

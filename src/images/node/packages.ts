@@ -72,7 +72,9 @@ export function installPackages({ files, config }: Omit<Place, 'image'>, words: 
 }
 
 function withDependencies(wanted: Ranges): Ranges {
-  return { ...(wanted.express && Object.fromEntries(WITH_EXPRESS.map((name) => [name, 'latest']))), ...wanted };
+  if (!wanted.express) return wanted;
+  const ofExpress4 = /^\D*4\b/.test(wanted.express) && { 'body-parser': '^1' };
+  return { ...Object.fromEntries(WITH_EXPRESS.map((name) => [name, 'latest'])), ...ofExpress4, ...wanted };
 }
 
 /** Returns the version of the package that the code in a folder would find, or null. */

@@ -22,6 +22,7 @@ const ARGUMENTS: { [Name in keyof HostCalls]: v.GenericSchema<unknown, Parameter
   now: none,
   randomBytes: v.tuple([upTo(2 ** 24)]),
   memory: none,
+  system: none,
   interfaces: none,
   readFile: v.tuple([text]),
   writeFile: v.tuple([text, text, flag]),

@@ -1,0 +1,3 @@
+/** Anything but a `file:` URL stays as it is. */
+export const pathOfUrl = (url: string): string =>
+  url.startsWith('file://') ? decodeURIComponent(url.slice('file://'.length)) : url;

@@ -1,0 +1,81 @@
+/** Makes QuickJS's errors read like V8's: a first line with the message, V8's words, and only the program's own frames. */
+
+/** The program's files that have been compiled, and by how many columns we have shifted their first lines. */
+export const sources = new Map<string, { text: string; shift: number }>();
+
+interface Place {
+  file: string;
+  line: number;
+  column: number;
+}
+
+function placeOf(site: NodeJS.CallSite): Place | null {
+  const file = site.getFileName() ?? '';
+  const source = sources.get(file);
+  if (!source) return null;
+  const line = site.getLineNumber() ?? 1;
+  return { file, line, column: Math.max(1, (site.getColumnNumber() ?? 1) - (line === 1 ? source.shift : 0)) };
+}
+
+function lineAt({ file, line }: Place): string {
+  return sources.get(file)?.text.split(/\r?\n/, line)[line - 1] ?? '';
+}
+
+/** QuickJS does not say what is not a function, so this finds the name in the line. It gives up on several calls. */
+function calleeAt(place: Place): string | undefined {
+  const line = lineAt(place);
+  const calls = [...line.matchAll(/([\w$]+(?:\??\.[\w$]+)*)\s*\(/g)];
+  const at = place.column - 1;
+  return calls.findLast(({ index, 0: text }) => index <= at && at <= index + text.length)?.[1];
+}
+
+function inV8Words(message: string, place: Place | null): string {
+  if (message === 'not a function') return `${(place && calleeAt(place)) ?? 'The value'} is not a function`;
+  return message
+    .replace(/^cannot read property ('.*') of (null|undefined)$/, 'Cannot read properties of $2 (reading $1)')
+    .replace(/^cannot set property ('.*') of (null|undefined)$/, 'Cannot set properties of $2 (setting $1)')
+    .replace(/^(\S+) is not initialized$/, "Cannot access '$1' before initialization")
+    .replace(/^unexpected token in expression: ''$/, 'Unexpected end of input')
+    .replace(/^unexpected token in expression: /, 'Unexpected token ')
+    .replace(/^circular reference$/, 'Converting circular structure to JSON');
+}
+
+Error.stackTraceLimit = 16;
+
+Error.prepareStackTrace = (error, sites) => {
+  if (error instanceof TypeError || error instanceof ReferenceError || error instanceof SyntaxError)
+    error.message = inV8Words(error.message, sites[0] ? placeOf(sites[0]) : null);
+  let frames = '';
+  for (const site of sites) {
+    const place = placeOf(site);
+    if (!place) continue;
+    const name = site.getFunctionName();
+    const where = `${place.file}:${place.line}:${place.column}`;
+    frames += `\n    at ${name && !name.startsWith('<') ? `${name} (${where})` : where}`;
+  }
+  return Error.prototype.toString.call(error) + (frames || '\n    at node:internal');
+};
+
+/** Returns the line of the program in which an error arose, as Node.js prints it above an uncaught one. */
+export function excerptOf(stack: string): string {
+  const [, file = '', line, column] = /^ {4}at (?:.* \()?(.+):(\d+):(\d+)\)?$/m.exec(stack) ?? [];
+  if (!sources.has(file)) return '';
+  const text = lineAt({ file, line: Number(line), column: 1 });
+  return `${file}:${line}\n${text}\n${text.slice(0, Number(column) - 1).replace(/[^\t]/g, ' ')}^\n\n`;
+}
+
+/** Adds the methods of V8's call sites that packages use. */
+function completeCallSites(): void {
+  const format = Error.prepareStackTrace;
+  Error.prepareStackTrace = (_, [site]) =>
+    Object.assign(Object.getPrototypeOf(site), {
+      isEval: () => false,
+      getThis: () => undefined,
+      getTypeName: () => null,
+      getMethodName: () => null,
+    });
+  void new Error().stack;
+  Error.prepareStackTrace = format;
+}
+
+completeCallSites();

@@ -1,0 +1,73 @@
+/**
+ * What a program can load, and the source of each: a path from this folder, or a package. Its default export becomes
+ * `module.exports`. Each is compiled only when a process first requires it.
+ */
+
+/** Node's own modules. */
+export const BUILT_IN: Readonly<Record<string, string>> = {
+  assert: './modules/assert.ts',
+  'assert/strict': './modules/assert-strict.ts',
+  buffer: './modules/buffer.ts',
+  console: './modules/console.ts',
+  crypto: './modules/crypto.ts',
+  dns: './modules/dns.ts',
+  'dns/promises': './modules/dns-promises.ts',
+  events: './modules/events.ts',
+  fs: './modules/fs/fs.ts',
+  'fs/promises': './modules/fs/promises.ts',
+  http: './modules/http/http.ts',
+  https: './modules/http/https.ts',
+  module: './loader/module.ts',
+  net: './modules/net.ts',
+  os: './modules/os.ts',
+  path: './modules/path.ts',
+  'path/posix': './modules/path.ts',
+  perf_hooks: './modules/perf-hooks.ts',
+  process: './modules/process.ts',
+  querystring: './modules/querystring.ts',
+  stream: './modules/stream.ts',
+  'stream/promises': './modules/stream-promises.ts',
+  string_decoder: 'string_decoder/lib/string_decoder.js',
+  timers: './modules/timers.ts',
+  'timers/promises': './modules/timers-promises.ts',
+  tty: './modules/tty.ts',
+  url: './modules/url.ts',
+  util: './modules/util.ts',
+};
+
+/** `NAME@N` serves the versions up to N. */
+export const FROM_NPM: Readonly<Record<string, string>> = {
+  'body-parser': 'body-parser',
+  'body-parser@1': './packages/body-parser-1.ts',
+  cors: 'cors',
+  dotenv: 'dotenv',
+  'dotenv@16': './packages/dotenv-16.ts',
+  'dotenv/config': 'dotenv/config',
+  'escape-html': 'escape-html',
+  express: 'express',
+  'express@4': 'express4',
+};
+
+/** Parts of the above and of the globals, which are too large to compile for every program. */
+export const PARTS: Readonly<Record<string, string>> = {
+  'part/clone': './web/clone.ts',
+  'part/events': './web/events.ts',
+  'part/fetch': './web/fetch.ts',
+  'part/file-streams': './modules/fs/streams.ts',
+  'part/formats': './web/formats.ts',
+  'part/inspect': 'node-inspect-extracted',
+  'part/text': './web/text.ts',
+  'part/url': './web/url.ts',
+};
+
+/** What the packages above get in place of a dependency: a file of this folder, or an entry above. */
+export const REPLACED: Readonly<Record<string, string>> = {
+  // Its tables of characters are larger than Express.
+  'iconv-lite': './packages/iconv-lite.ts',
+  // Packages only ask whether these exist.
+  async_hooks: './packages/absent.cjs',
+  diagnostics_channel: './packages/absent.cjs',
+  'supports-color': './packages/absent.cjs',
+  'abort-controller': './packages/absent.cjs',
+  'process/': 'process',
+};

@@ -1,0 +1,138 @@
+/** `require`, and the program's CommonJS and JSON files. */
+
+import { dirname, extname, resolve } from 'node:path';
+import { coded, wrongType } from '../core/errors.ts';
+import { native, started } from '../core/host.ts';
+import { sources } from '../core/stack-traces.ts';
+import { gap } from '../gaps.ts';
+import { findFile, findProvided, isPath, loadProvided, nearestManifest, readSource } from './resolve.ts';
+
+export interface Module {
+  id: string;
+  path: string;
+  filename: string;
+  exports: unknown;
+  loaded: boolean;
+  parent: Module | null;
+  children: Module[];
+}
+
+type Wrapper = (exports: unknown, require: unknown, module: Module, file: string, folder: string) => void;
+
+const WRAPPER_START = '(function (exports, require, module, __filename, __dirname) {';
+const IMPORT_OR_EXPORT = /^\s*(import\b\s*[\w{*'"]|export\s)|\bimport\.meta\b/m;
+
+const cache: Record<string, Module> = Object.create(null);
+
+/** `main` is the module that was started, unless that is an ES module. `es-modules.ts` provides the other. */
+export const loader = {} as { main?: Module; requireEsModule(file: string): unknown };
+
+/** Returns the source to compile, and keeps it for stack traces. `start` is added to its first line. */
+export function prepared(file: string, text: string, start: string): string {
+  sources.set(file, { text, shift: start.length });
+  return start + text.replace(/^#!/, '//');
+}
+
+function compile(file: string, text: string): Wrapper {
+  return native.evaluate(`${prepared(file, text, WRAPPER_START)}\n})`, file) as Wrapper;
+}
+
+/** Node.js has looked at the syntax of a file without a type since 20.19. */
+const detectsSyntax = (): boolean => Number.parseInt(started.version.slice(1), 10) >= 20;
+
+/** Whether a source that nothing marks as an ES module can only be one. */
+export function hasModuleSyntax(file: string, text: string): boolean {
+  if (!detectsSyntax() || !(IMPORT_OR_EXPORT.test(text) || /\bawait\b/.test(text))) return false;
+  try {
+    compile(file, text);
+    return false;
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    const line = Number(/:(\d+):\d+\)?$/m.exec(String(error.stack))?.[1]);
+    return IMPORT_OR_EXPORT.test(text) || /\bawait\b/.test(text.split('\n')[line - 1] ?? '');
+  }
+}
+
+export function formatOf(file: string): 'commonjs' | 'module' | 'json' {
+  const extension = extname(file);
+  if (/^\.([cm]?ts|node)$/.test(extension)) gap(`${extension} files`);
+  if (extension === '.json') return 'json';
+  if (extension === '.cjs') return 'commonjs';
+  if (extension === '.mjs') return 'module';
+  const type = nearestManifest(file)?.type;
+  if (type === 'module' || type === 'commonjs') return type;
+  return hasModuleSyntax(file, readSource(file)) ? 'module' : 'commonjs';
+}
+
+export function notFound(specifier: string, parent: Module | null): Error {
+  const requireStack: string[] = [];
+  for (let module = parent; module; module = module.parent) requireStack.push(module.filename);
+  const trail = parent ? `\nRequire stack:\n- ${requireStack.join('\n- ')}` : '';
+  return coded('MODULE_NOT_FOUND', `Cannot find module '${specifier}'${trail}`, Error, { requireStack });
+}
+
+export function newModule(filename: string, parent: Module | null): Module {
+  return { id: filename, path: dirname(filename), filename, exports: {}, loaded: false, parent, children: [] };
+}
+
+export function requireFor(module: Module): (specifier: string) => unknown {
+  const found = new Map<string, string>();
+  function find(specifier: string): string {
+    if (typeof specifier !== 'string') throw wrongType('id', 'of type string', specifier);
+    const name =
+      found.get(specifier) ??
+      (isPath(specifier) ? findFile(resolve(module.path, specifier)) : findProvided(specifier, module.path));
+    if (name === undefined) throw notFound(specifier, module);
+    found.set(specifier, name);
+    return name;
+  }
+  function require(specifier: string): unknown {
+    const name = find(specifier);
+    return name.startsWith('/') ? loadFile(name, module) : loadProvided(name);
+  }
+  return Object.assign(require, { resolve: find, cache, main: loader.main });
+}
+
+function parseJson(file: string, text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    throw new SyntaxError(`${file}: ${(error as Error).message}`);
+  }
+}
+
+function run(module: Module, text: string): void {
+  const { exports, filename, path } = module;
+  let wrapper: Wrapper;
+  try {
+    wrapper = compile(filename, text);
+  } catch (error) {
+    if (!(error instanceof SyntaxError) || !IMPORT_OR_EXPORT.test(text)) throw error;
+    const message = 'Cannot use import statement outside a module';
+    process.emitWarning('To load an ES module, set "type": "module" in the package.json or use the .mjs extension.');
+    throw Object.assign(error, { stack: error.stack?.replace(error.message, message), message });
+  }
+  wrapper.call(exports, exports, requireFor(module), module, filename, path);
+}
+
+/** Returns the file's exports. */
+export function loadFile(file: string, parent: Module | null, isMain = false): unknown {
+  if (cache[file]) return cache[file].exports;
+  const format = formatOf(file);
+  if (format === 'module') {
+    if (!detectsSyntax()) throw coded('ERR_REQUIRE_ESM', `require() of ES Module ${file} not supported.`);
+    return loader.requireEsModule(file);
+  }
+  const module = newModule(file, parent);
+  if (isMain) loader.main = Object.assign(module, { id: '.' });
+  cache[file] = module;
+  try {
+    if (format === 'json') module.exports = parseJson(file, readSource(file));
+    else run(module, readSource(file));
+    module.loaded = true;
+  } finally {
+    if (!module.loaded) delete cache[file];
+  }
+  parent?.children.push(module);
+  return module.exports;
+}

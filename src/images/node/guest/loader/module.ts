@@ -1,0 +1,10 @@
+/** `node:module`. */
+
+import { pathOfUrl } from '../core/file-url.ts';
+import { isRealModule } from '../real-names.ts';
+import { newModule, requireFor } from './commonjs.ts';
+
+export default {
+  createRequire: (file: string | URL) => requireFor(newModule(pathOfUrl(String(file)), null)),
+  isBuiltin: (name: string): boolean => isRealModule(name.replace(/^node:/, '')),
+};

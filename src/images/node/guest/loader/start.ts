@@ -1,0 +1,77 @@
+/** Starts the program, as the command `node` does. */
+
+import { join } from 'node:path';
+import { call, handlers, native, started } from '../core/host.ts';
+import { defineLazily } from '../core/lazy.ts';
+import { forgetRejections, lifecycle } from '../core/loop.ts';
+import output from '../modules/console.ts';
+import { formatOf, hasModuleSyntax, loadFile, newModule, notFound, prepared, requireFor } from './commonjs.ts';
+import { importFile, moduleSource } from './es-modules.ts';
+import { fileAt, findFile } from './resolve.ts';
+
+const EVAL = '[eval]';
+
+/** Node's exit codes. */
+const INVALID_ARGUMENT = 9;
+const UNSETTLED_AWAIT = 13;
+
+/** `node -e` has these as globals. */
+const EVAL_MODULES = ['assert', 'dns', 'events', 'fs', 'http', 'https', 'net', 'os', 'path', 'stream', 'url', 'util'];
+
+function valuesOf(option: string): string[] {
+  return started.options.filter((one) => one.startsWith(`${option}=`)).map((one) => one.slice(option.length + 1));
+}
+
+function readEnvFiles(): void {
+  const exists = (path: string): boolean => fileAt(path.startsWith('/') ? path : join(started.cwd, path)) !== undefined;
+  for (const path of valuesOf('--env-file').filter((one) => !exists(one))) {
+    call('write', 'stderr', `node: ${path}: not found\n`);
+    call('exit', INVALID_ARGUMENT);
+  }
+  // The last file wins, and loading never replaces a variable.
+  for (const path of [...valuesOf('--env-file'), ...valuesOf('--env-file-if-exists').filter(exists)].reverse())
+    process.loadEnvFile(path);
+}
+
+function awaitMain(evaluation: Promise<unknown>): void {
+  evaluation.catch((error) => {
+    forgetRejections(error);
+    lifecycle.uncaught(error);
+  });
+  const { exit } = lifecycle;
+  lifecycle.exit = () => {
+    if (native.promiseState(evaluation) === 'pending' && process.exitCode === undefined) {
+      call('write', 'stderr', 'Warning: Detected unsettled top-level await\n');
+      process.exitCode = UNSETTLED_AWAIT;
+    }
+    exit();
+  };
+  // An ES module runs as a promise job, so the jobs that it has queued come before its ticks.
+  native.runJobs();
+}
+
+function runFile(path: string): void {
+  const file = findFile(path);
+  if (file === undefined) throw notFound(path, null);
+  if (formatOf(file) === 'module') awaitMain(importFile(file));
+  else loadFile(file, null, true);
+}
+
+handlers.start = (start) => {
+  Object.assign(started, start, { atMs: call('now') });
+  Object.assign(process.env, start.env);
+  const { main } = start;
+  process.argv.push(...('file' in main ? [main.file] : []), ...start.args);
+  readEnvFiles();
+  const module = newModule(join(start.cwd, EVAL), null);
+  const require = requireFor(module);
+  for (const name of [...valuesOf('--require'), ...valuesOf('--import')]) require(name);
+  if ('file' in main) return runFile(main.file);
+
+  defineLazily(globalThis, Object.fromEntries(EVAL_MODULES.map((name) => [name, () => require(name)])), false);
+  if (valuesOf('--input-type').includes('module') || hasModuleSyntax(EVAL, main.source))
+    return awaitMain(native.evaluateModule(moduleSource(module.filename, main.source), module.filename));
+  Object.assign(globalThis, { require, module, exports: module.exports, __filename: EVAL, __dirname: '.' });
+  const value = native.evaluate(prepared(EVAL, main.source, ''), EVAL);
+  if (main.prints) output.log(value);
+};

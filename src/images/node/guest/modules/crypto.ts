@@ -1,0 +1,114 @@
+/** `node:crypto`: hashes and chance. The chance is the engine's, so it repeats with the seed. */
+
+import { coded, wrongType } from '../core/errors.ts';
+import { call, native } from '../core/host.ts';
+import { fillGaps, gap, missing } from '../gaps.ts';
+import { bufferOf } from './bytes.ts';
+import { withCallback } from './callbacks.ts';
+
+type Data = string | ArrayBufferView;
+
+const BLOCK_BYTES: Readonly<Record<string, number>> = {
+  md5: 64,
+  sha1: 64,
+  sha224: 64,
+  sha256: 64,
+  sha384: 128,
+  sha512: 128,
+};
+
+function algorithmOf(name: string): string {
+  const algorithm = String(name).toLowerCase().replace('-', '');
+  if (Object.hasOwn(BLOCK_BYTES, algorithm)) return algorithm;
+  if (/^(sha|blake|ripemd|rsa|sm3)/.test(algorithm)) gap(`the hash ${name}`);
+  throw new Error('Digest method not supported');
+}
+
+function bytesOf(data: Data, name: string, encoding?: BufferEncoding): Buffer {
+  if (typeof data === 'string') return Buffer.from(data, encoding);
+  if (ArrayBuffer.isView(data)) return Buffer.isBuffer(data) ? data : bufferOf(data);
+  throw wrongType(name, 'of type string or an instance of Buffer, TypedArray, or DataView', data);
+}
+
+function digestOf(algorithm: string, parts: readonly Buffer[]): Buffer {
+  const bytes = native.hash(algorithm, parts.length === 1 ? parts[0]! : Buffer.concat(parts));
+  return Object.setPrototypeOf(bytes, Buffer.prototype);
+}
+
+class Hash {
+  readonly #parts: Buffer[] = [];
+  readonly #finish: (parts: Buffer[]) => Buffer;
+
+  constructor(finish: (parts: Buffer[]) => Buffer) {
+    this.#finish = finish;
+  }
+
+  update(data: Data, encoding?: BufferEncoding): this {
+    this.#parts.push(bytesOf(data, 'data', encoding));
+    return this;
+  }
+
+  digest(encoding?: BufferEncoding | 'buffer'): Buffer | string {
+    const digest = this.#finish(this.#parts);
+    return encoding && encoding !== 'buffer' ? digest.toString(encoding) : digest;
+  }
+}
+fillGaps(Hash.prototype, 'crypto.Hash#', 'copy write end read on once pipe setEncoding');
+
+function createHash(name: string): Hash {
+  const algorithm = algorithmOf(name);
+  return new Hash((parts) => digestOf(algorithm, parts));
+}
+
+function createHmac(name: string, secret: Data): Hash {
+  const algorithm = algorithmOf(name);
+  const given = bytesOf(secret, 'key');
+  const key = given.length > BLOCK_BYTES[algorithm]! ? digestOf(algorithm, [given]) : given;
+  const padded = (mask: number): Buffer =>
+    bufferOf(Uint8Array.from({ length: BLOCK_BYTES[algorithm]! }, (_, index) => (key[index] ?? 0) ^ mask));
+  return new Hash((parts) => digestOf(algorithm, [padded(0x5c), digestOf(algorithm, [padded(0x36), ...parts])]));
+}
+
+function randomBytes(size: number): Buffer {
+  if (typeof size !== 'number') throw wrongType('size', 'of type number', size);
+  return bufferOf(Uint8Array.fromHex(call('randomBytes', Math.floor(size))));
+}
+
+function randomUUID(): string {
+  const hex = call('randomBytes', 16);
+  const variant = '89ab'[Number.parseInt(hex[16]!, 16) % 4];
+  return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-${variant}${hex.slice(17, 20)}-${hex.slice(20)}`;
+}
+
+function randomInt(first: number, second?: number): number {
+  const [min, max] = second === undefined ? [0, first] : [first, second];
+  if (!(max > min)) throw coded('ERR_OUT_OF_RANGE', 'The value of "max" is out of range.', RangeError);
+  return min + Math.floor(Math.random() * (max - min));
+}
+
+function getRandomValues<View extends ArrayBufferView>(view: View): View {
+  bufferOf(view).set(randomBytes(view.byteLength));
+  return view;
+}
+
+/** These functions return their result, unless they are given a callback. */
+function withOptionalCallback(operation: (...args: never[]) => unknown): unknown {
+  return (...args: never[]) => (typeof args.at(-1) === 'function' ? withCallback(operation) : operation)(...args);
+}
+
+export default {
+  createHash,
+  createHmac,
+  hash: (name: string, data: Data, encoding: BufferEncoding = 'hex') => createHash(name).update(data).digest(encoding),
+  randomBytes: withOptionalCallback(randomBytes),
+  randomInt: withOptionalCallback(randomInt),
+  randomUUID,
+  randomFillSync: getRandomValues,
+  getRandomValues,
+  timingSafeEqual(a: Data, b: Data): boolean {
+    const [first, second] = [bytesOf(a, 'buf1'), bytesOf(b, 'buf2')];
+    if (first.length === second.length) return first.equals(second);
+    throw coded('ERR_CRYPTO_TIMING_SAFE_EQUAL_LENGTH', 'Input buffers must have the same byte length', RangeError);
+  },
+  webcrypto: { randomUUID, getRandomValues, subtle: missing('crypto.subtle') },
+};

@@ -1,0 +1,134 @@
+/** `http.request` and `http.get`. */
+
+import { parse } from 'node:url';
+import { Connection } from '../../connection.ts';
+import { abortError, coded } from '../../core/errors.ts';
+import { later, nextTick, type Task } from '../../core/loop.ts';
+import { utf8Characters } from '../bytes.ts';
+import { IncomingMessage, Socket } from './incoming-message.ts';
+import { type HeaderValue, OutgoingMessage, SEND } from './outgoing-message.ts';
+import { STATUS_CODES } from './status-codes.ts';
+
+type Protocol = 'http:' | 'https:';
+
+interface Options {
+  protocol?: string | null;
+  host?: string | null;
+  hostname?: string | null;
+  port?: string | number | null;
+  path?: string | null;
+  method?: string;
+  auth?: string | null;
+  headers?: Record<string, HeaderValue>;
+  timeout?: number;
+  signal?: AbortSignal;
+}
+
+const DEFAULT_PORTS = { 'http:': 80, 'https:': 443 };
+
+/** Node.js sets no limit of its own. */
+const NO_TIMEOUT_MS = 24 * 3600 * 1000;
+
+const hangUpError = (): Error => coded('ECONNRESET', 'socket hang up');
+
+export class ClientRequest extends OutgoingMessage {
+  readonly method: string;
+  readonly path: string;
+  readonly host: string;
+  readonly protocol: Protocol;
+  readonly #port: number;
+  #connection: Connection | undefined;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(options: Options, protocol: Protocol) {
+    super();
+    if (options.protocol && options.protocol !== protocol) {
+      const message = `Protocol "${options.protocol}" not supported. Expected "${protocol}"`;
+      throw coded('ERR_INVALID_PROTOCOL', message, TypeError);
+    }
+    this.protocol = protocol;
+    this.method = options.method?.toUpperCase() ?? 'GET';
+    this.path = options.path || '/';
+    this.host = options.hostname || options.host || 'localhost';
+    this.#port = Number(options.port || DEFAULT_PORTS[protocol]);
+    for (const [name, value] of Object.entries(options.headers ?? {})) this.setHeader(name, value);
+    if (!this.hasHeader('host'))
+      this.setHeader('Host', this.#port === DEFAULT_PORTS[protocol] ? this.host : `${this.host}:${this.#port}`);
+    if (options.auth) this.setHeader('Authorization', `Basic ${btoa(utf8Characters(options.auth))}`);
+    if (options.timeout) this.setTimeout(options.timeout);
+    const { signal } = options;
+    if (signal?.aborted) this.destroy(abortError(signal));
+    signal?.addEventListener('abort', () => this.destroy(abortError(signal)));
+  }
+
+  setTimeout(timeoutMs: number, callback?: Task): this {
+    if (callback) this.once('timeout', callback);
+    clearTimeout(this.#timer);
+    if (timeoutMs > 0) this.#timer = setTimeout(() => this.emit('timeout'), timeoutMs).unref();
+    return this;
+  }
+
+  [SEND](body: string, isLast: boolean): boolean {
+    if (!isLast) return false;
+    const { Host, host, ...headers } = this._renderHeaders();
+    if (body !== '' && !this.hasHeader('content-length')) headers['Content-Length'] = `${utf8Characters(body).length}`;
+    const { method, path } = this;
+    const message = { protocol: 'http' as const, method, path, host: String(this.getHeader('host')), headers, body };
+    const settings = { timeoutMs: NO_TIMEOUT_MS, tls: this.protocol === 'https:' };
+    this.#connection = new Connection(this.host, this.#port, message, settings, {
+      answer: (reply, remote) => {
+        const response = new IncomingMessage(new Socket(remote, () => this.destroy()), reply.headers, reply.body);
+        response.statusCode = reply.status;
+        response.statusMessage = STATUS_CODES[reply.status] ?? '';
+        this.#finish();
+        if (!this.emit('response', response)) response.resume();
+        later(() => this.emit('close'));
+      },
+      error: (error) => this.destroy(Reflect.get(error, 'code') === 'ECONNRESET' ? hangUpError() : error),
+    });
+    nextTick(() => this.emit('finish'));
+    return true;
+  }
+
+  #finish(): void {
+    this.destroyed = true;
+    this.#connection?.close();
+    clearTimeout(this.#timer);
+  }
+
+  destroy(error = hangUpError()): this {
+    if (this.destroyed) return this;
+    this.#finish();
+    nextTick(() => {
+      this.emit('error', error);
+      this.emit('close');
+    });
+    return this;
+  }
+
+  abort(): void {
+    this.destroy();
+  }
+}
+
+function optionsOf(target: unknown): Options {
+  if (typeof target !== 'string' && !Reflect.has(Object(target), 'searchParams')) return target as Options;
+  const { protocol, hostname, port, path, auth } = parse(String(target));
+  if (!protocol) throw coded('ERR_INVALID_URL', 'Invalid URL', TypeError, { input: target });
+  return { protocol, hostname, port, path, auth };
+}
+
+/** Simplified: each request has a connection of its own, so an agent has nothing to do. */
+class Agent {
+  destroy(): void {}
+}
+
+/** The exports that `http` and `https` share. */
+export function clientOf(protocol: Protocol): object {
+  function request(...args: unknown[]): ClientRequest {
+    const callback = typeof args.at(-1) === 'function' ? (args.pop() as Task) : undefined;
+    const sent = new ClientRequest(Object.assign({}, ...args.map(optionsOf)), protocol);
+    return callback ? sent.once('response', callback) : sent;
+  }
+  return { request, get: (...args: unknown[]) => request(...args).end(), Agent, globalAgent: new Agent() };
+}

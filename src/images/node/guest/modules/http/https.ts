@@ -1,0 +1,3 @@
+import { clientOf } from './client.ts';
+
+export default clientOf('https:');

@@ -1,0 +1,109 @@
+import { coded } from '../../core/errors.ts';
+import { call } from '../../core/host.ts';
+import { nextTick } from '../../core/loop.ts';
+import { utf8Characters } from '../bytes.ts';
+import { discardRest, type IncomingMessage, type Socket } from './incoming-message.ts';
+import { type HeaderValue, headersSent, OutgoingMessage, SEND } from './outgoing-message.ts';
+import { STATUS_CODES } from './status-codes.ts';
+
+type GivenHeaders = Record<string, HeaderValue> | readonly HeaderValue[];
+
+/** A request's connection, as its server sees it. */
+export interface Exchange {
+  connection: number;
+  /** The client can take more after the first answer. */
+  isHeld: boolean;
+  answered(): void;
+}
+
+/** Simplified: the body is sent when it is complete, except for server-sent events. */
+export class ServerResponse extends OutgoingMessage {
+  statusCode = 200;
+  statusMessage: string | undefined;
+  readonly req: IncomingMessage;
+  readonly socket: Socket;
+  readonly #exchange: Exchange;
+  #status = 0;
+  /** The head was fixed before the length of the body was known. */
+  #isChunked = false;
+  #isImplicit = false;
+  #isStreaming = false;
+
+  constructor(request: IncomingMessage, exchange: Exchange) {
+    super();
+    this.req = request;
+    this.socket = request.socket;
+    this.#exchange = exchange;
+  }
+
+  get connection(): Socket {
+    return this.socket;
+  }
+
+  writeHead(status: number, reason?: string | GivenHeaders, given?: GivenHeaders): this {
+    if (this.headersSent) throw headersSent('write');
+    if (!(status >= 100 && status <= 999))
+      throw coded('ERR_HTTP_INVALID_STATUS_CODE', `Invalid status code: ${status}`, RangeError);
+    const headers = typeof reason === 'string' ? given : (reason ?? given);
+    if (Array.isArray(headers)) {
+      const words = Array.isArray(headers[0]) ? headers.flat() : headers;
+      for (let index = 0; index < words.length; index += 2) this.appendHeader(words[index], words[index + 1]);
+    } else if (headers) for (const [name, value] of Object.entries(headers)) this.setHeader(name, value);
+    this.#status = this.statusCode = Math.trunc(status);
+    this.statusMessage =
+      typeof reason === 'string' ? reason : (this.statusMessage ?? STATUS_CODES[status] ?? 'unknown');
+    this.#isChunked = !this.#isImplicit;
+    this.headersSent = true;
+    return this;
+  }
+
+  override _implicitHeader(): void {
+    this.#isImplicit = true;
+    this.writeHead(this.statusCode);
+  }
+
+  [SEND](body: string, isLast: boolean): boolean {
+    const { connection, isHeld, answered } = this.#exchange;
+    if (this.#isStreaming) {
+      if (body !== '') call('push', connection, body);
+    } else if (isLast) this.#respond(body);
+    else {
+      this.#isChunked = true;
+      if (!isHeld || !String(this.getHeader('content-type')).startsWith('text/event-stream')) return false;
+      this.#isStreaming = true;
+      this.#respond(body);
+    }
+    if (!isLast) return true;
+    if (this.#isStreaming) call('hangUp', connection);
+    answered();
+    nextTick(() => {
+      this.writableFinished = true;
+      this.emit('finish');
+      discardRest(this.req);
+      this.destroyed = true;
+      this.emit('close');
+    });
+    return true;
+  }
+
+  #respond(body: string): void {
+    const status = this.#status;
+    const hasBody = status !== 204 && status !== 304 && this.req.method !== 'HEAD';
+    const headers = this._renderHeaders();
+    headers.Date ??= new Date().toUTCString();
+    if (!this.hasHeader('connection')) {
+      headers.Connection = 'keep-alive';
+      headers['Keep-Alive'] = 'timeout=5';
+    }
+    if (hasBody && !this.hasHeader('content-length')) {
+      if (this.#isChunked) headers['Transfer-Encoding'] = 'chunked';
+      else headers['Content-Length'] = String(utf8Characters(body).length);
+    }
+    call('respond', this.#exchange.connection, { status, headers, body: hasBody ? body : '' });
+  }
+
+  destroy(): this {
+    this.socket.destroy();
+    return this;
+  }
+}

@@ -1,0 +1,3 @@
+import { started } from '../core/host.ts';
+
+export default { isatty: (fd: number): boolean => started.isTty && fd <= 2 };

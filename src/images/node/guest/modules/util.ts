@@ -1,0 +1,78 @@
+import { requireFunction } from '../core/errors.ts';
+import { library } from '../core/host.ts';
+import { defineLazily } from '../core/lazy.ts';
+import { fillGaps } from '../gaps.ts';
+import { type Operation, PROMISIFIED, withCallback } from './callbacks.ts';
+import { format } from './console.ts';
+import { isDeepEqual } from './deep-equal.ts';
+
+type Util = typeof import('node:util');
+
+const inspector = (): Util => library('part/inspect');
+
+function promisify(original: Operation & { [PROMISIFIED]?: Operation }): Operation {
+  requireFunction(original, 'original');
+  return (
+    original[PROMISIFIED] ??
+    function (this: unknown, ...args: unknown[]) {
+      return new Promise((resolve, reject) => {
+        const callback = (error: unknown, value: unknown): void => (error ? reject(error) : resolve(value));
+        Reflect.apply(original, this, [...args, callback]);
+      });
+    }
+  );
+}
+
+function inherits(child: { prototype: object }, parent: { prototype: object }): void {
+  Object.defineProperty(child, 'super_', { value: parent, writable: true, configurable: true });
+  Object.setPrototypeOf(child.prototype, parent.prototype);
+}
+
+function deprecate(original: Operation, message: string): Operation {
+  let hasWarned = false;
+  return function (this: unknown, ...args) {
+    if (!hasWarned) process.emitWarning(message, 'DeprecationWarning');
+    hasWarned = true;
+    return original.apply(this, args);
+  };
+}
+
+/** Packages take this function when they load, and rarely call it. */
+const inspect = defineLazily(
+  Object.assign((...args: Parameters<Util['inspect']>): string => inspector().inspect(...args), {
+    custom: Symbol.for('nodejs.util.inspect.custom'),
+  }),
+  { defaultOptions: () => inspector().inspect.defaultOptions },
+);
+
+const types = {
+  isDate: (value: unknown): boolean => value instanceof Date,
+  isMap: (value: unknown): boolean => value instanceof Map,
+  isSet: (value: unknown): boolean => value instanceof Set,
+  isRegExp: (value: unknown): boolean => value instanceof RegExp,
+  isPromise: (value: unknown): boolean => value instanceof Promise,
+  isUint8Array: (value: unknown): boolean => value instanceof Uint8Array,
+  isNativeError: Error.isError,
+};
+fillGaps(types, 'util.types.', 'isAsyncFunction isGeneratorFunction isProxy isTypedArray isArrayBuffer');
+
+export default defineLazily(
+  {
+    format,
+    inspect,
+    inherits,
+    deprecate,
+    types,
+    promisify: Object.assign(promisify, { custom: PROMISIFIED }),
+    callbackify: (original: Operation): Operation => withCallback(original),
+    isDeepStrictEqual: (a: unknown, b: unknown): boolean => isDeepEqual(a, b, true),
+  },
+  {
+    formatWithOptions: () => inspector().formatWithOptions,
+    stripVTControlCharacters: () => inspector().stripVTControlCharacters,
+    // Node's parser follows this package.
+    parseEnv: () => library<typeof import('dotenv')>('dotenv').parse,
+    TextEncoder: () => TextEncoder,
+    TextDecoder: () => TextDecoder,
+  },
+);

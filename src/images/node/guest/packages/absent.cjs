@@ -1,0 +1,2 @@
+// Stands for a module that a package can do without.
+module.exports = {};

@@ -1,0 +1,5 @@
+declare module '#node-guest' {
+  /** `src/tooling/plugins/binaries.mjs` provides it. */
+  const guest: import('./bridge.ts').GuestBundle;
+  export default guest;
+}

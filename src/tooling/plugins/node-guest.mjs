@@ -1,0 +1,118 @@
+// Provides the module `#node-guest`: the Node.js that runs inside QuickJS (src/images/node/guest), as one script for each
+// entry of its library, and further ones for the code that they share.
+import { createHash } from 'node:crypto';
+import { existsSync, globSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { dirname, join } from 'node:path';
+import { BUILT_IN, FROM_NPM, PARTS, REPLACED } from '../../images/node/guest/library.ts';
+import { root } from '../ensure.mjs';
+
+const GUEST = join(root, 'src/images/node/guest');
+const ENTRY = '\0entry:';
+const PACKAGE = /^[^\0]*?node_modules[\\/]((.*node_modules[\\/])?(@[^\\/]+[\\/])?[^\\/]+)/;
+const LACKING = '\0lacking:';
+
+/** @type {(source: string) => string} */
+const located = (source) => (source.startsWith('.') ? join(GUEST, source) : source);
+
+/** @type {import('rolldown').Plugin} */
+const guestModules = {
+  name: 'guest-modules',
+  resolveId(id) {
+    if (id.startsWith(ENTRY)) return id;
+    const name = id.replace(/^node:/, '');
+    if (Object.hasOwn(REPLACED, name))
+      return REPLACED[name].startsWith('.') ? located(REPLACED[name]) : { id: REPLACED[name], external: true };
+    if (Object.hasOwn(BUILT_IN, name)) return { id: name, external: true };
+    return isBuiltin(id) ? LACKING + name : null;
+  },
+  load(id) {
+    if (id.startsWith(ENTRY)) return `export { default } from ${JSON.stringify(located(id.slice(ENTRY.length)))};`;
+    if (id.startsWith(LACKING))
+      return `module.exports = require(${JSON.stringify(located('./gaps.ts'))}).missing('${id.slice(LACKING.length)}');`;
+    // Express reads this whole table when it starts, but can only use the types that have an extension or a charset.
+    if (/mime-db[\\/]db\.json$/.test(id)) {
+      const types = Object.entries(JSON.parse(readFileSync(id, 'utf8')));
+      const used = types.filter(([, { extensions, charset }]) => extensions || charset);
+      return JSON.stringify(Object.fromEntries(used.map(([type, { compressible, ...rest }]) => [type, rest])));
+    }
+    return null;
+  },
+};
+
+/** @typedef {{ boot: string, library: Record<string, string>, packages: string[] }} GuestBundle */
+
+/** @returns {Promise<GuestBundle>} */
+async function bundle() {
+  const { build } = await import('rolldown');
+  const entries = Object.entries({ ...BUILT_IN, ...FROM_NPM, ...PARTS });
+  const shared = { cwd: root, write: false, logLevel: 'warn', checks: { eval: false, bundlerTimings: false } };
+  // Programs print the names of classes and functions.
+  const minify = { compress: { keepNames: { function: true, class: true } }, mangle: { keepNames: true } };
+  const { output } = await build({
+    ...shared,
+    input: {
+      main: located('./main.ts'),
+      ...Object.fromEntries(entries.map(([name, source]) => [name.replaceAll('/', '+'), ENTRY + source])),
+    },
+    platform: 'neutral',
+    resolve: { mainFields: ['main'] },
+    plugins: [guestModules],
+    output: {
+      format: 'cjs',
+      exports: 'named',
+      entryFileNames: '[name]',
+      chunkFileNames: 'shared-[name]',
+      sanitizeFileName: (name) => name.replace(/[\0:/]/g, '_'),
+      comments: false,
+      strict: false,
+      minify,
+    },
+  });
+  const boot = await build({ ...shared, input: located('./boot.ts'), output: { format: 'iife', minify: true } });
+  const wrapped = (code) => `(function(exports,require){const libraryLoader=require;${code}\n})`;
+  return {
+    boot: boot.output[0].code,
+    library: Object.fromEntries(output.map(({ fileName, code }) => [fileName, wrapped(code)])),
+    packages: [...new Set(output.flatMap(({ moduleIds }) => moduleIds).flatMap((id) => PACKAGE.exec(id)?.[1] ?? []))],
+  };
+}
+
+/** The files on which the bundle depends. */
+function guestFiles() {
+  const sources = globSync('**/*.{ts,cjs,json}', { cwd: GUEST, exclude: ['**/*.test.ts'] }).sort();
+  const others = ['package-lock.json', 'src/tooling/plugins/node-guest.mjs'];
+  return [...sources.map((file) => join(GUEST, file)), ...others.map((file) => join(root, file))];
+}
+
+/**
+ * `packages` are folders of `node_modules`, for the notices. The result is kept until a source changes.
+ * @returns {Promise<GuestBundle>}
+ */
+export async function bundleGuest() {
+  const hash = createHash('sha256').update(root);
+  for (const file of guestFiles()) hash.update(readFileSync(file));
+  const key = hash.digest('hex');
+  const path = join(root, '.cache/node-guest.json');
+  const kept = existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : null;
+  if (kept?.key === key) return kept.guest;
+  const guest = await bundle();
+  mkdirSync(dirname(path), { recursive: true });
+  // Another build may be reading it.
+  writeFileSync(`${path}.${process.pid}`, JSON.stringify({ key, guest }));
+  renameSync(`${path}.${process.pid}`, path);
+  return guest;
+}
+
+/** @type {import('rolldown').Plugin} */
+export const nodeGuest = {
+  name: 'node-guest',
+  resolveId: { filter: { id: /^#node-guest$/ }, order: 'pre', handler: () => '\0node-guest' },
+  load: {
+    filter: { id: /^\0node-guest$/ },
+    async handler() {
+      const { boot, library } = await bundleGuest();
+      return `export default ${JSON.stringify({ boot, library })};`;
+    },
+  },
+};
