@@ -11,7 +11,7 @@ import { escapeHtml } from '../../lib/escape-html.ts';
 import { type Call, callingServer, nodeError, type Replies, type Reply, type Step } from '../servers/calling-server.ts';
 import { sqlAnswerOf, sqlRequest } from '../servers/database.ts';
 import { html, json, page, pathOf, secretVariable, variable } from '../servers/http-server.ts';
-import { quote } from '../servers/sql-text.ts';
+import { quote } from '../sql/data.ts';
 import { blogSourceOf } from './recognition.ts';
 import { errorLine, submittedFields } from './web-page.ts';
 

@@ -37,7 +37,7 @@ import {
   variable,
 } from '../servers/http-server.ts';
 import { redisProblem } from '../servers/redis.ts';
-import { quote } from '../servers/sql-text.ts';
+import { quote } from '../sql/data.ts';
 
 const REDIS: FlowTarget = { host: 'redis', port: 6379, protocol: 'tcp' };
 const DATABASE: FlowTarget = { host: 'db', port: 5432, protocol: 'tcp' };

@@ -7,9 +7,8 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { originOf } from '../catalogue/metadata.ts';
 import { removedMysqlFlag } from '../catalogue/old-options.ts';
 import { POSTGRES_DATA, postgresFolder } from '../catalogue/stores-postgres.ts';
+import type { Dialect, ServerData } from '../sql/data.ts';
 import { imageParts, secretVariable, variable } from './http-server.ts';
-import type { ServerData } from './sql-server.ts';
-import type { Dialect } from './sql-text.ts';
 
 export interface DatabaseImage {
   name: Dialect;
@@ -105,9 +104,9 @@ export const POSTGRES: DatabaseImage = {
   stopped: 'LOG:  received smart shutdown request',
 };
 
-function prefixOf(context: ProgramContext): string {
-  return originName(context).repository.includes('mariadb') ? 'MARIADB' : 'MYSQL';
-}
+export const isMariaDb = (context: ProgramContext): boolean => originName(context).repository.includes('mariadb');
+
+const prefixOf = (context: ProgramContext): string => (isMariaDb(context) ? 'MARIADB' : 'MYSQL');
 
 /** MariaDB takes variables under either name. */
 function mysqlSetting(context: ProgramContext, name: string): string | undefined {

@@ -1,39 +1,30 @@
 /**
  * Postgres and MySQL. They initialize an empty data directory, run the files in `/docker-entrypoint-initdb.d`, and then
  * accept queries. They read their data at the start, and write it after every change.
- * A request is a line `startup user=U database=D password=P` followed by SQL. The response is JSON (`SqlAnswer`).
  *
  * Simplified: nothing locks a data directory, so two servers on one overwrite each other's changes. During an init
  * script the port is open, and other containers are told that the server is starting.
  */
 
 import { MARKER_PREFIX } from '../../docker/behaviour/labels.ts';
-import { milliseconds, seconds } from '../../engine/kernel/time.ts';
+import { milliseconds } from '../../engine/kernel/time.ts';
 import type { Program, ProgramContext, RecordCounts } from '../../engine/runtime/program.ts';
-import { type AppRequest, textRequest, textResponse } from '../../engine/runtime/sockets.ts';
+import { type AppRequest, textRequest } from '../../engine/runtime/sockets.ts';
 import { MYSQL_SOCKET, mysqlError } from '../../lib/clients/mysql.ts';
 import { loginLine, type SqlAnswer } from '../../lib/clients/psql.ts';
-import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { isGoneFrom } from '../catalogue/image-tools.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
+import type { ServerData } from '../sql/data.ts';
 import { foreignData, noteOptions } from './data-file.ts';
 import { type DatabaseImage, MYSQL, POSTGRES } from './database-images.ts';
 import { derived } from './derived-context.ts';
 import { endsOnSignal, jsonObject, variable } from './http-server.ts';
+import { announceShutdown, disconnect, execute, receive, SERVE, type SqlServer, serve } from './sql-connections.ts';
 import { readServerData, writeServerData } from './sql-files.ts';
-import { runSql, type ServerData, type Session } from './sql-server.ts';
 import { SQL_FILE } from './stored-data.ts';
 
-export interface DatabaseState {
-  port: number;
-  startedAt: Micros;
-  /** The server's flags, by name with underscores. */
-  settings: Record<string, string>;
-  file: string;
-  data: ServerData;
-  /** The init files that have not run yet. Null once the data directory is initialized. */
-  initFiles: string[] | null;
+export interface DatabaseState extends SqlServer {
   /** The records that the init files have created, if they ran in this container. */
   seeded?: RecordCounts;
   /** The shell of the init script that is running. */
@@ -74,6 +65,7 @@ export function database(kind: DatabaseImage, initShell: Program): Program<Datab
       state && !state.initFiles ? { counts: countsOf(state.data), path: state.file, seeded: state.seeded } : undefined,
     timer(context, state, timer) {
       if (!state) return;
+      if (timer === SERVE) return serve(context, kind, state);
       if (timer === CONTINUE) return continueStart(context, kind, state, initShell);
       // Any other timer belongs to the shell of the running init script.
       if (!timer.startsWith(SCRIPT_ENDED))
@@ -91,17 +83,15 @@ export function database(kind: DatabaseImage, initShell: Program): Program<Datab
     resolved(context, state, token, answer) {
       if (state?.shell) initShell.resolved?.(scriptContext(context, kind, state), state.shell, token, answer);
     },
-    request(context, state, { connection, request, peer }) {
-      if (!state) return;
-      // Simplified: MySQL really sends its greeting first, which curl rejects with another error.
-      if (request.protocol === 'http') return context.sockets.respond(connection, textResponse(''));
-      const answer = answerTo(context, kind, state, request.body, peer.address.startsWith('127.'));
-      // An empty query is a readiness check, which a real server does not log.
-      if (!answer.ok && !request.body.endsWith('\n')) context.log('stderr', `${answer.severity}:  ${answer.message}`);
-      context.sockets.respond(connection, textResponse(JSON.stringify(answer)));
+    request(context, state, incoming) {
+      if (state) receive(context, kind, state, incoming);
+    },
+    hungUp(context, state, connection) {
+      if (state) disconnect(context, kind, state, connection);
     },
     signal(context, state, signal) {
       if (signal === 'TERM' || signal === 'INT') context.log('stderr', kind.stopped);
+      if (state && kind === POSTGRES && (signal === 'TERM' || signal === 'INT')) announceShutdown(context, state);
       return endsOnSignal(context, state, signal);
     },
   };
@@ -163,7 +153,18 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
     options.filter((name) => name !== 'port' && name !== 'datadir'),
   );
   const initFiles = saved ? null : (context.files.list(INIT_DIRECTORY) ?? []).filter((name) => !name.startsWith('.'));
-  return { port, startedAt: context.now, settings, file, data, initFiles, shell: null };
+  return {
+    port,
+    startedAt: context.now,
+    settings,
+    file,
+    data,
+    initFiles,
+    shell: null,
+    connections: new Map(),
+    pending: [],
+    busyUntil: 0,
+  };
 }
 
 /**
@@ -184,11 +185,6 @@ function continueStart(context: ProgramContext, kind: DatabaseImage, state: Data
   const log = (text: string): void => context.log('stdout', kind.prefix + text);
   const name = state.initFiles?.[0];
   if (name === undefined) {
-    if (state.initFiles && state.data.tables.length > 0)
-      context.log(
-        'stderr',
-        'swarmscope: the types, constraints and much of the syntax of the init files were not checked.',
-      );
     if (state.initFiles) log(kind.initialised);
     if (state.initFiles) state.seeded = countsOf(state.data);
     state.initFiles = null;
@@ -206,7 +202,8 @@ function continueStart(context: ProgramContext, kind: DatabaseImage, state: Data
     return void refuse(context, `${path}: ${context.files.isFolder(path) ? 'Is a directory' : 'Permission denied'}`, 1);
   if (name.endsWith('.sh') && CONFIG_FILES.some((file) => text?.includes(file))) context.log('stderr', CONFIG_NOTE);
   if (name.endsWith('.sh')) return startScript(context, kind, state, initShell, path);
-  const answer = isRun ? query(context, kind, state, kind.owner(context), text ?? '') : null;
+  const script = { text: isRun ? (text ?? '') : '', outcomes: [], notes: [] };
+  const { answer } = execute(context, kind, state, { id: -1, ...kind.owner(context) }, script);
   for (const note of answer?.notes ?? []) context.log('stderr', note);
   if (!answer || answer.ok) context.schedule(1, CONTINUE);
   else if (kind === MYSQL) refuse(context, mysqlError(answer), 1);
@@ -260,60 +257,6 @@ function scriptContext(context: ProgramContext, kind: DatabaseImage, { data, por
     stdin: false,
     exit: (code) => context.schedule(1, `${SCRIPT_ENDED}${code}`),
   });
-}
-
-/** Checks the login in a request's first line, and runs the SQL that follows. */
-function answerTo(
-  context: ProgramContext,
-  kind: DatabaseImage,
-  state: DatabaseState,
-  text: string,
-  isLocal: boolean,
-): SqlAnswer {
-  const fatal = (message: string): SqlAnswer => ({ ok: false, severity: 'FATAL', message });
-  const [, user, database = '', password = '', sql = ''] =
-    /^startup user=(\S*) database=(\S*) password=([^\n]*)\n?(.*)$/s.exec(text) ?? [];
-  if (user === undefined) return fatal('invalid length of startup packet');
-  if (state.initFiles && !isLocal) return fatal('the database system is starting up');
-  const expected = ownValue(state.data.passwords, user);
-  // Postgres trusts connections from inside the container.
-  const isTrusted = kind === POSTGRES && isLocal;
-  if (isTrusted && expected === undefined && !state.data.skipped.includes(user))
-    return fatal(`role "${user}" does not exist`);
-  if (!state.data.trust && !isTrusted && password !== expected)
-    return fatal(`password authentication failed for user "${user}"`);
-  return query(context, kind, state, { user, database }, sql);
-}
-
-function query(
-  context: ProgramContext,
-  kind: DatabaseImage,
-  state: DatabaseState,
-  login: Pick<Session, 'user' | 'database'>,
-  sql: string,
-): SqlAnswer {
-  const { data, file, port, initFiles } = state;
-  // Touches the file first, so that on a lost NFS mount the query waits before it has changed anything.
-  context.files.stat(file);
-  const settings = {
-    version: kind.version(context),
-    hostname: context.hostname,
-    ...state.settings,
-    port: String(port),
-  };
-  const uptime = Math.floor((context.now - state.startedAt) / seconds(1));
-  const session: Session = {
-    ...login,
-    uptime,
-    dialect: kind.name,
-    data,
-    settings,
-    notes: [],
-    isInit: initFiles !== null,
-  };
-  const answer = runSql(session, sql);
-  if (session.hasWritten) writeServerData(context, file, data);
-  return answer;
 }
 
 /** Builds a request from the credentials and a query. */

@@ -10,11 +10,11 @@ import { type AppResponse, httpResponse, type IncomingRequest } from '../../engi
 import type { SqlResult } from '../../lib/clients/psql.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
+import { quote } from '../sql/data.ts';
 import { type Call, callingServer, type Replies, type Reply, type Step } from './calling-server.ts';
 import { foreignData, readData, writeData } from './data-file.ts';
 import { sqlAnswerOf, sqlRequest } from './database.ts';
 import { formFields, html, imageVersion, page, pathOf, served } from './http-server.ts';
-import { quote } from './sql-text.ts';
 
 const DATABASE = v.object({
   host: v.string(),

@@ -4,7 +4,7 @@
  */
 import type { CallFailure, CallResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, exitWithError, noteIgnored, tcpCall, textCall } from './client.ts';
-import { loginLine, outcomesOf, type SqlAnswer, type SqlResult } from './psql.ts';
+import { loginLine, numberColumns, outcomesOf, type SqlAnswer, type SqlResult } from './psql.ts';
 
 interface MysqlState {
   host: string;
@@ -190,9 +190,9 @@ function batchText(answer: SqlResult, { headless }: MysqlState): string {
 
 function tableText(answer: SqlResult, { headless }: MysqlState): string {
   const cells = cellsOf(answer);
-  const { columns, rows } = answer;
+  const { columns } = answer;
   const widths = columns.map((name, i) => Math.max(headless ? 0 : name.length, ...cells.map((row) => row[i]!.length)));
-  const isNumber = columns.map((_, i) => rows.length > 0 && rows.every((row) => typeof row[i] === 'number'));
+  const isNumber = numberColumns(answer);
   const rule = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+`;
   const line = (row: readonly string[], isHead: boolean): string =>
     `|${row.map((cell, i) => ` ${isNumber[i] && !isHead ? cell.padStart(widths[i]!) : cell.padEnd(widths[i]!)} `).join('|')}|`;

@@ -2,8 +2,8 @@
  * `psql` and `pg_isready` send queries to postgres, and `psql` prints the rows as a table. Source of the layout:
  * psql 15.
  * A request is a line `startup user=U database=D password=P` followed by the query. The response is JSON (`SqlAnswer`).
- * Simplified: one exchange replaces PostgreSQL's protocol. Only containers have the prompt, where each
- * statement opens a new connection and Ctrl-C ends the program.
+ * Simplified: one exchange replaces PostgreSQL's protocol. Only containers have the prompt, where Ctrl-C
+ * ends the program.
  */
 import type { CallResult } from '../../protocol/network-call.ts';
 import { identityOf } from '../accounts.ts';
@@ -13,12 +13,33 @@ import { type Client, type ClientIo, exitWithError, tcpCall, textCall } from './
 export interface SqlResult {
   tag: string;
   columns: string[];
+  /** For each column, such as `int`, `bigint`, `timestamptz` or `text[]`. */
+  types?: string[];
   rows: (string | number | null)[][];
+  /** MySQL's first new serial number, and how many rows its `UPDATE` has really changed. */
+  insertId?: number;
+  changed?: number;
+}
+
+/** The further fields of an error in PostgreSQL. `gap` names what is not simulated, if that is the cause. */
+export type SqlErrorFields = Partial<
+  Record<'code' | 'detail' | 'position' | 'table' | 'column' | 'constraint' | 'gap', string>
+>;
+
+/** What a program's driver sends with each query. `values` are PostgreSQL's parameters. */
+export interface DriverHeader {
+  dialect: 'postgres' | 'mysql';
+  user: string;
+  database: string;
+  password: string;
+  values: (string | null)[];
+  allowsSeveral?: boolean | undefined;
 }
 
 /** An error's `message` is in PostgreSQL's words. `mysql` has MySQL's, as `1146 (42S02): ...`. */
 export type SqlOutcome =
-  ({ ok: true } & SqlResult) | { ok: false; severity: 'FATAL' | 'ERROR'; message: string; mysql?: string };
+  | ({ ok: true } & SqlResult)
+  | ({ ok: false; severity: 'FATAL' | 'ERROR'; message: string; mysql?: string } & SqlErrorFields);
 
 /** The response of a simulated SQL server: the last statement's outcome, those before it, and `swarmscope:` notes. */
 export type SqlAnswer = SqlOutcome & { earlier?: SqlOutcome[]; notes?: string[] };
@@ -115,11 +136,16 @@ export const psql: Client<PsqlState> = {
     };
     const password = given.password ?? io.env.PGPASSWORD ?? '';
     const login = loginLine(user, password, database);
-    if (query === '') state.session = { login, database, unfinished: '', ended: false };
-    ask(io, state, `${login}${errorCode === 0 && query !== '' ? KEEP_GOING : ''}${query}`);
+    if (query === '') {
+      state.session = { login, database, unfinished: '', ended: false };
+      io.connect('query', { ...tcpCall(state.host, state.port, textCall(login)), hold: true });
+    } else ask(io, state, `${login}${errorCode === 0 ? KEEP_GOING : ''}${query}`);
     return state;
   },
   answered: print,
+  closed(io) {
+    exitWithError(io, 'server closed the connection unexpectedly', 2);
+  },
   typed(io, state, line) {
     if (!state.session) return;
     const { session } = state;
@@ -130,7 +156,7 @@ export const psql: Client<PsqlState> = {
     // A statement ends with a semicolon outside quotes. A backslash command needs none.
     const isComplete = session.ended || text.startsWith('\\') || text.replace(/'[^']*('|$)/g, "''").endsWith(';');
     session.unfinished = isComplete ? '' : `${text}\n`;
-    if (isComplete) ask(io, state, `${session.login}${text}`);
+    if (isComplete) io.send('query', textCall(`${session.login}${text}`));
     else nextLine(io, session);
   },
 };
@@ -198,20 +224,30 @@ function print(io: ClientIo, state: PsqlState, _token: string, result: CallResul
     return void exitWithError(io, `psql: error: ${place}: FATAL:  ${answer.message}`, 2);
   }
   for (const outcome of outcomesOf(io, answer))
-    if (!outcome.ok) io.write('stderr', `ERROR:  ${outcome.message}\n`);
-    else if (outcome.columns.length > 0) io.write('stdout', tableText(outcome, state));
-    else if (outcome.tag !== '' && !state.isQuiet) io.write('stdout', `${outcome.tag}\n`);
+    if (!outcome.ok)
+      io.write('stderr', `ERROR:  ${outcome.message}\n${outcome.detail ? `DETAIL:  ${outcome.detail}\n` : ''}`);
+    else {
+      if (outcome.columns.length > 0) io.write('stdout', tableText(outcome, state));
+      if (!/^(SELECT \d+)?$/.test(outcome.tag) && !state.isQuiet) io.write('stdout', `${outcome.tag}\n`);
+      const entered = /^You are now connected to database "(.*?)"/.exec(outcome.tag)?.[1];
+      if (session && entered) session.database = entered;
+    }
   if (session) nextLine(io, session);
   else io.exit(answer.ok ? 0 : errorCode);
 }
 
-function tableText({ columns, rows }: SqlResult, { tuplesOnly, isUnaligned }: PsqlState): string {
+/** Numbers are aligned to the right. */
+export const numberColumns = ({ types = [] }: SqlResult): boolean[] =>
+  types.map((type) => /^((big)?int|numeric|float)$/.test(type));
+
+function tableText(result: SqlResult, { tuplesOnly, isUnaligned }: PsqlState): string {
+  const { columns, rows } = result;
   const cells = rows.map((row) => row.map((cell) => (cell === null ? '' : String(cell))));
   const count = `(${rows.length} row${rows.length === 1 ? '' : 's'})`;
   if (isUnaligned)
     return (tuplesOnly ? cells : [columns, ...cells, [count]]).map((row) => `${row.join('|')}\n`).join('');
   const widths = columns.map((name, i) => Math.max(name.length, ...cells.map((row) => row[i]!.length)));
-  const isNumber = columns.map((_, i) => rows.length > 0 && rows.every((row) => typeof row[i] === 'number'));
+  const isNumber = numberColumns(result);
   const line = (row: readonly string[]): string =>
     ` ${row.map((cell, i) => (isNumber[i] ? cell.padStart(widths[i]!) : cell.padEnd(widths[i]!))).join(' | ')}`;
   if (tuplesOnly) return `${cells.map((row) => `${line(row)}\n`).join('')}\n`;

@@ -1,0 +1,225 @@
+/**
+ * The connections of a SQL server: their logins, and their requests, which may wait for a lock or take time.
+ * A request is a line `startup user=U database=D password=P` followed by SQL. A program's driver sends
+ * `startup user=U driver=JSON` instead (`DriverHeader`). The response is JSON (`SqlAnswer`).
+ */
+import * as v from 'valibot';
+import { SIMULATION_EPOCH_MS, seconds } from '../../engine/kernel/time.ts';
+import type { ProgramContext } from '../../engine/runtime/program.ts';
+import { type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
+import type { DriverHeader, SqlAnswer } from '../../lib/clients/psql.ts';
+import { ownValue } from '../../lib/go-template/own-value.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { Connection, Script, ServerData } from '../sql/data.ts';
+import type { Session } from '../sql/session.ts';
+import { sqlEngine } from '../sql/sql.on-demand.ts';
+import { type DatabaseImage, isMariaDb } from './database-images.ts';
+import { jsonObject } from './http-server.ts';
+import { writeServerData } from './sql-files.ts';
+
+export interface SqlServer {
+  port: number;
+  startedAt: Micros;
+  /** The server's flags, by name with underscores. */
+  settings: Record<string, string>;
+  file: string;
+  data: ServerData;
+  /** The init files that have not run yet. Null once the data directory is initialized. */
+  initFiles: string[] | null;
+  connections: Map<number, Connection & { isDriver?: boolean }>;
+  /** The requests that have not been answered, oldest first. One that has its `answer` sleeps until `dueAt`. */
+  pending: { id: number; isHeld: boolean; script: Script; answer?: SqlAnswer; dueAt?: Micros }[];
+  /** A heavy query keeps all others waiting until then. */
+  busyUntil: Micros;
+}
+
+/** The timer that goes on with the pending requests. */
+export const SERVE = 'serve';
+
+/** Up to this much work, a query takes no time. More takes time, so that a program cannot repeat it without end. */
+const FREE_STEPS = 500_000;
+const MICROS_PER_STEP = 0.5;
+const LONGEST_SLEEP_SECONDS = 86_400;
+
+const HEADER: v.GenericSchema<DriverHeader> = v.object({
+  dialect: v.picklist(['postgres', 'mysql']),
+  user: v.string(),
+  database: v.string(),
+  password: v.string(),
+  values: v.array(v.nullable(v.string())),
+  allowsSeveral: v.optional(v.boolean()),
+});
+
+const fatal = (code: string, message: string, mysql?: string): SqlAnswer => ({
+  ok: false,
+  severity: 'FATAL',
+  message,
+  mysql,
+  code,
+});
+
+type Login = Pick<DriverHeader, 'user' | 'database' | 'password'> & Partial<DriverHeader>;
+
+function loginOf(line: string): Login | null {
+  const header = jsonObject(/^startup user=\S* driver=(.*)$/s.exec(line)?.[1] ?? '');
+  if (v.is(HEADER, header)) return header;
+  const [, user, database = '', password = ''] = /^startup user=(\S*) database=(\S*) password=(.*)$/s.exec(line) ?? [];
+  return user === undefined ? null : { user, database, password };
+}
+
+/** Returns why a login is refused, or null. */
+function refusalOf(
+  { data, initFiles }: SqlServer,
+  kind: DatabaseImage,
+  login: Login,
+  address: string,
+  notes: string[],
+): SqlAnswer | null {
+  const { user, database, password } = login;
+  const isLocal = address.startsWith('127.');
+  if (initFiles && !isLocal) return fatal('57P03', 'the database system is starting up');
+  const expected = ownValue(data.passwords, user);
+  // Postgres trusts connections from inside the container.
+  const isTrusted = kind.name === 'postgres' && isLocal;
+  if (isTrusted && expected === undefined && !data.skipped.includes(user))
+    return fatal('28000', `role "${user}" does not exist`);
+  if (!data.trust && !isTrusted && password !== expected) {
+    const denied = `1045 (28000): Access denied for user '${user}'@'${address}' (using password: ${password ? 'YES' : 'NO'})`;
+    return fatal('28P01', `password authentication failed for user "${user}"`, login.dialect && denied);
+  }
+  if (database === '' || data.databases.includes(database)) return null;
+  if (data.skipped.some((word) => /^(database|source|i)$/.test(word))) {
+    notes.push(`swarmscope: the database ${database} is assumed to exist, because a skipped step may have created it.`);
+    return null;
+  }
+  const mysql =
+    user === 'root'
+      ? `1049 (42000): Unknown database '${database}'`
+      : `1044 (42000): Access denied for user '${user}'@'%' to database '${database}'`;
+  return fatal(
+    '3D000',
+    kind.name === 'mysql' ? mysql.replace(/^.*?: /, '') : `database "${database}" does not exist`,
+    mysql,
+  );
+}
+
+function respond(context: ProgramContext, id: number, answer: SqlAnswer, isLogged = true): void {
+  if (!answer.ok && isLogged) context.log('stderr', `${answer.severity}:  ${answer.message || answer.mysql}`);
+  context.sockets.respond(id, textResponse(JSON.stringify(answer)));
+}
+
+export function receive(
+  context: ProgramContext,
+  kind: DatabaseImage,
+  server: SqlServer,
+  incoming: IncomingRequest,
+): void {
+  const { connection: id, request, peer, hold } = incoming;
+  const [, line = '', text = ''] = /^([^\n]*)\n?(.*)$/s.exec(request.body)!;
+  const login = loginOf(line);
+  // Simplified: MySQL really sends its greeting first, which other clients reject with another error.
+  if (request.protocol === 'http' || (login?.dialect ?? kind.name) !== kind.name)
+    return context.sockets.respond(id, textResponse(''));
+  if (!login) return respond(context, id, fatal('08P01', 'invalid length of startup packet'));
+  const script: Script = { text, values: login.values, allowsSeveral: login.allowsSeveral, outcomes: [], notes: [] };
+  const isDriver = login.dialect !== undefined;
+  const refusal = server.connections.get(id)?.isDriver
+    ? null
+    : refusalOf(server, kind, login, peer.address, script.notes);
+  // A query without text is a readiness check, which a real server does not log.
+  if (refusal) return respond(context, id, refusal, isDriver || text !== '');
+  // Touches the file first, so that on a lost NFS mount the query waits before it has changed anything.
+  context.files.stat(server.file);
+  if (!server.connections.has(id))
+    server.connections.set(id, { id, user: login.user, database: login.database, isDriver });
+  server.pending.push({ id, isHeld: hold, script });
+  serve(context, kind, server);
+}
+
+/** Rolls back what a connection has not committed. */
+export function disconnect(context: ProgramContext, kind: DatabaseImage, server: SqlServer, id: number): void {
+  server.connections.delete(id);
+  server.pending = server.pending.filter((request) => request.id !== id);
+  serve(context, kind, server);
+}
+
+/** Answers the pending requests until each of them has to wait. */
+export function serve(context: ProgramContext, kind: DatabaseImage, server: SqlServer): void {
+  if (server.pending.length > 0) context.files.stat(server.file);
+  for (let i = 0; i < server.pending.length && context.now >= server.busyUntil; i++) {
+    const request = server.pending[i]!;
+    if (!request.answer) {
+      const { answer, steps, sleep } = execute(
+        context,
+        kind,
+        server,
+        server.connections.get(request.id)!,
+        request.script,
+      );
+      if (steps > FREE_STEPS) server.busyUntil = context.now + Math.round(steps * MICROS_PER_STEP);
+      const dueAt = Math.max(
+        server.busyUntil,
+        context.now + seconds(answer ? Math.min(sleep, LONGEST_SLEEP_SECONDS) : 0),
+      );
+      for (const time of new Set([server.busyUntil, dueAt]))
+        if (time > context.now) context.schedule(time - context.now, SERVE);
+      if (answer) Object.assign(request, { answer, dueAt });
+    }
+    if (!request.answer || request.dueAt! > context.now) continue;
+    respond(context, request.id, request.answer);
+    server.pending.splice(i, 1);
+    if (!request.isHeld) server.connections.delete(request.id);
+    // It may have ended a transaction for which an earlier request waits.
+    i = -1;
+  }
+}
+
+/** Runs a script as far as it can. It has no answer while it waits for a lock. */
+export function execute(
+  context: ProgramContext,
+  kind: DatabaseImage,
+  server: SqlServer,
+  connection: Connection,
+  script: Script,
+) {
+  const { data, file, port, initFiles, connections } = server;
+  if (script.text === '') {
+    const answer: SqlAnswer = {
+      ok: true,
+      tag: '',
+      columns: [],
+      rows: [],
+      ...(script.notes.length > 0 && { notes: script.notes }),
+    };
+    return { answer, steps: 0, sleep: 0 };
+  }
+  const session: Session = {
+    dialect: kind.name,
+    isMariaDb: kind.name === 'mysql' && isMariaDb(context),
+    server: context.containerId,
+    data,
+    settings: { version: kind.version(context), hostname: context.hostname, ...server.settings, port: String(port) },
+    connection,
+    connections,
+    script,
+    now: SIMULATION_EPOCH_MS * 1000 + context.now,
+    uptime: Math.floor((context.now - server.startedAt) / seconds(1)),
+    random: () => context.random('sql').float(),
+    isInit: initFiles !== null,
+    isLenient: context.earlier.includes('standInCode'),
+    calls: [],
+    steps: 0,
+    sleep: 0,
+  };
+  const answer = sqlEngine().runSql(session);
+  if (session.hasWritten) writeServerData(context, file, data);
+  return { answer, steps: session.steps, sleep: session.sleep };
+}
+
+/** PostgreSQL tells its drivers why their connections end. */
+export function announceShutdown(context: ProgramContext, { connections, pending }: SqlServer): void {
+  const notice = JSON.stringify(fatal('57P01', 'terminating connection due to administrator command'));
+  for (const { id, isDriver } of connections.values())
+    if (isDriver && pending.some((request) => request.id === id)) context.sockets.respond(id, textResponse(notice));
+    else if (isDriver) context.sockets.push(id, notice);
+}

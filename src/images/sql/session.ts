@@ -1,0 +1,48 @@
+/** What the statements of one request see of their server. */
+import type { SqlResult } from '../../lib/clients/psql.ts';
+import type { Cell, Connection, Dialect, Script, ServerData } from './data.ts';
+import { NotSimulated } from './errors.ts';
+
+export interface Session {
+  readonly dialect: Dialect;
+  readonly isMariaDb: boolean;
+  /** Tells this server's tables from those of others in the same process. */
+  readonly server: string;
+  readonly data: ServerData;
+  readonly settings: Readonly<Record<string, string>>;
+  readonly connection: Connection;
+  readonly connections: ReadonlyMap<number, Connection>;
+  readonly script: Script;
+  /** In microseconds since the Unix epoch. */
+  readonly now: number;
+  /** In seconds. */
+  readonly uptime: number;
+  /** Returns a number from 0 to 1. */
+  random(): number;
+  /** True while the init files run. */
+  readonly isInit: boolean;
+  /** True in a recorded past, where databases shared their tables, and init files were hardly checked. */
+  readonly isLenient: boolean;
+  /** The functions that the current statement lends to SQLite. */
+  calls: ((...args: Cell[]) => Cell)[];
+  /** The work so far, in steps of SQLite's virtual machine. */
+  steps: number;
+  /** The seconds that `pg_sleep` has asked for. */
+  sleep: number;
+  /** Set when the data may have changed. */
+  hasWritten?: true;
+}
+
+export const MAX_STEPS = 10_000_000;
+
+/** Counts work, and ends a request that does too much of it. */
+export function spend(session: Session, steps: number): void {
+  session.steps += steps;
+  if (session.steps > MAX_STEPS) throw new NotSimulated('a query that needs this much work');
+}
+
+export const isMysql = ({ dialect }: Session): boolean => dialect === 'mysql';
+
+export function done(tag: string): SqlResult {
+  return { tag, columns: [], rows: [] };
+}

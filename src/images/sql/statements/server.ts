@@ -1,0 +1,157 @@
+/**
+ * The statements that concern a server rather than a table: databases, accounts and settings.
+ * Simplified: every account may do everything.
+ */
+import type { SqlResult } from '../../../lib/clients/psql.ts';
+import { ownValue } from '../../../lib/go-template/own-value.ts';
+import type { Dialect } from '../data.ts';
+import { NotSimulated, SqlError, unknownDatabase } from '../errors.ts';
+import { done, isMysql, type Session } from '../session.ts';
+import { databaseOf, tablesIn } from '../store/catalogue.ts';
+import { allTables, define } from '../store/transactions.ts';
+import { mysqlSyntaxError } from '../syntax/parse.ts';
+import { plainOf } from '../syntax/script.ts';
+
+type Statement = readonly [RegExp, (session: Session, match: RegExpExecArray) => SqlResult, Dialect?];
+
+/** Finds a second statement in one that cannot contain any, because the `;` between them is missing. */
+const RUN_ON =
+  /^(?:CREATE (?:DATABASE|USER)|USE|DROP DATABASE)\b[^$]*? ((?:(?:CREATE|DROP) (?:TABLE|DATABASE|USER)|INSERT INTO|USE) .*)/is;
+
+/** Returns null if the statement is not one of these. */
+export function runServerStatement(session: Session, statement: string): SqlResult | null {
+  if (/^(INSERT|UPDATE|DELETE|CREATE TABLE)\b|^SELECT (?!.*(@@|pg_database|mysql\.user))/is.test(statement))
+    return null;
+  const text = plainOf(statement, session.dialect);
+  const second = RUN_ON.exec(text.replace(/'[^']*'/g, "''"))?.[1];
+  if (second) throw mysqlSyntaxError(second, session.isMariaDb);
+  for (const [pattern, act, dialect = session.dialect] of STATEMENTS) {
+    const match = dialect === session.dialect ? pattern.exec(text) : null;
+    if (!match) continue;
+    const result = act(session, match);
+    if (/^(CREATE|ALTER|DROP)/.test(result.tag)) session.hasWritten = true;
+    return result;
+  }
+  return null;
+}
+
+const tag = (_session: Session, [, verb = '']: RegExpExecArray): SqlResult => done(verb.toUpperCase());
+
+const tableNames = (session: Session): string[] => tablesIn(session, databaseOf(session, {})).map(({ name }) => name);
+
+const STATEMENTS: readonly Statement[] = [
+  [/^SHOW (DATABASES|SCHEMAS)$/i, ({ data }) => column('Database', data.databases), 'mysql'],
+  [/^\\l(ist)?\+?$/, ({ data }) => column('Name', data.databases), 'postgres'],
+  [/^SELECT datname FROM pg_database$/i, ({ data }) => column('datname', data.databases), 'postgres'],
+  [/^SHOW TABLES$/i, (session) => column(`Tables_in_${session.connection.database}`, tableNames(session)), 'mysql'],
+  [/^\\dt?$/, listTables, 'postgres'],
+  [/^SELECT user FROM mysql\.user$/i, ({ data }) => column('user', Object.keys(data.passwords)), 'mysql'],
+  [/^\\du$/, ({ data }) => column('Role name', Object.keys(data.passwords)), 'postgres'],
+  [/^USE ([\w-]+)$/i, use, 'mysql'],
+  [/^\\c(?:onnect)? +"?([\w-]+)"?$/, use, 'postgres'],
+  [/^(CREATE|DROP) DATABASE (IF (?:NOT )?EXISTS )?([\w-]+)/i, changeDatabase],
+  [/^(CREATE|DROP) SCHEMA (IF (?:NOT )?EXISTS )?([\w-]+)/i, changeDatabase, 'mysql'],
+  [/^(CREATE|ALTER) (?:USER|ROLE) (?:IF (?:NOT )?EXISTS )?'?([\w-]+(?:\(\))?).* (?:BY|PASSWORD) '(.*)'/i, setPassword],
+  [/^(CREATE) USER '?([\w-]+)(?:'|'@'.*')?$/i, setPassword],
+  [/^DROP (?:USER|ROLE) (IF EXISTS )?'?([\w-]+)'?(?:@'[^']*')?$/i, dropUser],
+  [/^(GRANT(?! ALL\b)|REVOKE)\b/i, limitPrivileges],
+  [/^(GRANT|FLUSH|COMMENT(?= ON )|ANALYZE|VACUUM)\b/i, tag],
+  // These change nothing here: the functions of the two extensions always exist, and the settings have these values.
+  [/^(CREATE EXTENSION) (IF NOT EXISTS )?(pgcrypto|uuid-ossp)$/i, tag, 'postgres'],
+  [
+    /^(SET) (NAMES '?utf8|(client_encoding|time[ _]?zone|search_path)( ?= ?| TO | )'?(UTF8|UTC|\+00:00|public)'?$)/i,
+    tag,
+  ],
+  [/^SET FOREIGN_KEY_CHECKS ?= ?([01])$/i, setForeignKeyChecks, 'mysql'],
+  [/^SHOW (?:GLOBAL )?VARIABLES LIKE '([\w%]+)'$/i, showVariables, 'mysql'],
+  [
+    /^SHOW (?:GLOBAL )?STATUS LIKE 'Uptime'$/i,
+    ({ uptime }) => ({ tag: '', columns: ['Variable_name', 'Value'], rows: [['Uptime', uptime]] }),
+    'mysql',
+  ],
+  [/^SHOW (\w+)$/i, (session, [, name = '']) => setting(session, name, name), 'postgres'],
+  [
+    /^SELECT (@@(?:global\.)?(\w+))(?: AS (\w+))?$/i,
+    (session, [, title = '', name = '', alias]) => setting(session, alias ?? title, name),
+    'mysql',
+  ],
+];
+
+function column(title: string, values: readonly string[]): SqlResult {
+  return { tag: '', columns: [title], rows: values.toSorted().map((value) => [value]) };
+}
+
+function listTables(session: Session): SqlResult {
+  const names = tableNames(session).sort();
+  if (names.length === 0) return done('Did not find any relations.');
+  const rows = names.map((name) => ['public', name, 'table', 'postgres']);
+  return { tag: '', columns: ['Schema', 'Name', 'Type', 'Owner'], rows };
+}
+
+function setForeignKeyChecks({ connection }: Session, [, value]: RegExpExecArray): SqlResult {
+  connection.ignoresForeignKeys = value === '0';
+  return done('SET');
+}
+
+function use(session: Session, [, name = '']: RegExpExecArray): SqlResult {
+  if (!session.data.databases.includes(name)) throw unknownDatabase(name);
+  session.connection.database = name;
+  return done(
+    isMysql(session) ? 'USE' : `You are now connected to database "${name}" as user "${session.connection.user}".`,
+  );
+}
+
+function changeDatabase(session: Session, [, verb = '', lenient, name = '']: RegExpExecArray): SqlResult {
+  const { data } = session;
+  const isCreate = verb.toUpperCase() === 'CREATE';
+  if (isCreate && lenient && !isMysql(session) && !session.isLenient)
+    throw new SqlError('42601', 'syntax error at or near "NOT"');
+  if (!lenient && data.databases.includes(name) === isCreate) {
+    const mysql = `1007 (HY000): Can't create database '${name}'; database exists`;
+    throw isCreate ? new SqlError('42P04', `database "${name}" already exists`, mysql) : unknownDatabase(name);
+  }
+  if (!isCreate && !session.isLenient)
+    for (const { id, database } of allTables(session)) if (database === name) define(session, id, null);
+  data.databases = [...data.databases.filter((other) => other !== name), ...(isCreate ? [name] : [])];
+  return done(`${verb.toUpperCase()} DATABASE`);
+}
+
+function limitPrivileges({ script: { notes } }: Session, [, verb = '']: RegExpExecArray): SqlResult {
+  notes.push('swarmscope: privileges are not simulated. Every account has every privilege.');
+  return done(verb.toUpperCase());
+}
+
+function setPassword({ data, connection: { user }, script: { notes } }: Session, match: RegExpExecArray): SqlResult {
+  const [, verb = '', who = '', password = ''] = match;
+  if (/^CREATE USER [^@]*'@'(?!%')/i.test(match.input))
+    notes.push(`swarmscope: the host of an account is not simulated. ${who} can log in from any host.`);
+  const name = /^(USER\(\)|CURRENT_USER)/i.test(who) ? user : who;
+  if (verb.toUpperCase() === 'ALTER' && !Object.hasOwn(data.passwords, name)) throw unknownUser('ALTER', name);
+  data.passwords = { ...data.passwords, [name]: password.replaceAll("''", "'") };
+  return done(`${verb.toUpperCase()} ROLE`);
+}
+
+function dropUser({ data }: Session, [, lenient, name = '']: RegExpExecArray): SqlResult {
+  if (!lenient && !Object.hasOwn(data.passwords, name)) throw unknownUser('DROP', name);
+  data.passwords = Object.fromEntries(Object.entries(data.passwords).filter(([other]) => other !== name));
+  return done('DROP ROLE');
+}
+
+function unknownUser(verb: string, name: string): SqlError {
+  const mysql = `1396 (HY000): Operation ${verb} USER failed for '${name}'@'%'`;
+  return new SqlError('42704', `role "${name}" does not exist`, mysql, { missing: name });
+}
+
+/** Only the settings that a flag has given are known. */
+function showVariables({ settings }: Session, [, like = '']: RegExpExecArray): SqlResult {
+  const pattern = new RegExp(`^${like.replace(/%+/g, '.*')}$`, 'i');
+  const rows = Object.entries(settings).filter(([name]) => pattern.test(name));
+  if (rows.length === 0) throw new NotSimulated();
+  return { tag: '', columns: ['Variable_name', 'Value'], rows };
+}
+
+function setting({ settings }: Session, title: string, name: string): SqlResult {
+  const value = ownValue(settings, name.toLowerCase());
+  if (value === undefined) throw new NotSimulated();
+  return column(title, [value]);
+}

@@ -1,0 +1,66 @@
+CREATE TABLE users (id INT UNSIGNED AUTO_INCREMENT PRIMARY KEY, email VARCHAR(20) NOT NULL, Name TEXT, age INT(11) CHECK (age >= 0), admin BOOLEAN DEFAULT FALSE, role ENUM('user', 'boss') DEFAULT 'user', date DATE, made DATETIME DEFAULT '2024-01-31 10:00:00', UNIQUE KEY by_email (email), KEY (age)) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4
+CREATE TABLE `orders` (`id` BIGINT NOT NULL AUTO_INCREMENT, user INT UNSIGNED, total DECIMAL(8,2) NOT NULL DEFAULT 0 COMMENT 'in euros', changed TIMESTAMP DEFAULT CURRENT_TIMESTAMP ON UPDATE CURRENT_TIMESTAMP, PRIMARY KEY (`id`), FOREIGN KEY (user) REFERENCES users(id))
+CREATE TABLE users (a int)
+CREATE TABLE t (id INT AUTO_INCREMENT)
+CREATE TABLE t (a VARCHAR)
+CREATE TABLE t (a INT,)
+CREATE TABLE t (a INT DEFAULT 'x')
+INSERT INTO users (email, name, age, date) VALUES ('a@x', "ann", 30, '1990-02-03'), ('b@x', 'Bob\'s', NULL, NULL)
+INSERT INTO users SET email = 'c@x', `age` = '41', admin = true
+INSERT INTO users (name) VALUES ('x')
+INSERT INTO users (email) VALUES (NULL)
+INSERT INTO users (email, age) VALUES ('d@x', 'old')
+INSERT INTO users (email, age) VALUES ('d@x', 1767225600000)
+INSERT INTO users (email, role) VALUES ('d@x', 'king')
+INSERT INTO users (email, made) VALUES ('d@x', '2024-01-01T10:00:00.000Z')
+INSERT INTO users (email) VALUES ('far too long an address@x')
+INSERT INTO users (email, name) VALUES ('d@x')
+INSERT INTO users (email) VALUES ('A@X')
+INSERT INTO users (email) VALUES (?)
+INSERT INTO users (email) VALUES ('a@x') ON CONFLICT DO NOTHING
+INSERT IGNORE INTO users (email) VALUES ('a@x')
+INSERT INTO orders (user, total) VALUES (1, 9.9), (1, 0.105), (3, '20')
+SELECT LAST_INSERT_ID()
+INSERT INTO orders (user) VALUES (99)
+DELETE FROM users WHERE id = 1
+SELECT * FROM users
+SELECT NAME, u.email FROM users u WHERE id = '1' AND name = 'ANN'
+SELECT id FROM users WHERE id = 'abc' OR admin
+SELECT id FROM users WHERE name LIKE '%BO%' || date > '1990-01-01'
+SELECT id FROM users WHERE name ILIKE 'a'
+SELECT * FROM Users
+SELECT nope FROM users
+SELECT id FROM users, orders
+SELECT id FROM users LIMIT '1'
+SELECT 1; SELECT 2
+SELECT id FROM users ORDER BY age, id LIMIT 1, 2
+SELECT COUNT(*), SUM(age), AVG(age), MAX(name), MIN(date), SUM(admin = 1) AS admins FROM users
+SELECT u.email, COUNT(o.id) AS n, IFNULL(SUM(total), 0) sum, AVG(total) FROM users u LEFT JOIN orders o ON o.user = u.id GROUP BY u.id HAVING n > 0 ORDER BY n DESC
+SELECT GROUP_CONCAT(email ORDER BY id DESC SEPARATOR '; ') AS list, GROUP_CONCAT(DISTINCT role) AS roles FROM users
+SELECT 7 / 2, 1 / 0, 1 + 1 AS two, '3' + 1, 0.1 + 0.2, 1 = 1, CONCAT('a', NULL), IF(1 > 2, 'a', 'b'), 'text', CAST('12' AS SIGNED), LENGTH('é')
+SELECT DATE_ADD(date, INTERVAL 1 MONTH) a, made - INTERVAL 2 HOUR b, YEAR(date) c, DATE_FORMAT(made, '%d.%m.%Y %H:%i') d, DATE(made) e, NOW() > made f FROM users WHERE id = 1
+UPDATE users SET age = age + 1, name = age WHERE id = 1
+UPDATE users SET users.admin = 1
+UPDATE users SET age = 7 LIMIT 1
+UPDATE users SET age = -1
+SELECT id, name, age FROM users
+CREATE TABLE hits (page VARCHAR(9) PRIMARY KEY, count INT NOT NULL DEFAULT 1)
+INSERT INTO hits (page) VALUES ('b') ON DUPLICATE KEY UPDATE count = count + 1
+INSERT INTO hits (page, count) VALUES ('b', 5) ON DUPLICATE KEY UPDATE count = count + VALUES(count)
+REPLACE INTO hits VALUES ('a', 2), ('b', 3)
+SELECT * FROM hits
+START TRANSACTION
+DELETE FROM hits WHERE page = 'a'
+INSERT INTO hits VALUES ('c', 1), ('b', 1)
+SELECT * FROM hits FOR UPDATE
+ROLLBACK
+BEGIN
+INSERT INTO hits VALUES ('d', 1)
+ALTER TABLE hits ADD COLUMN seen TINYINT(1) NOT NULL DEFAULT 0
+ROLLBACK
+SELECT * FROM hits
+INSERT INTO hits (page) VALUES ('e') RETURNING page, count
+TRUNCATE TABLE orders
+INSERT INTO orders () VALUES ()
+DROP TABLE nothing
+DROP TABLE IF EXISTS orders, users

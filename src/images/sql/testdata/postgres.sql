@@ -1,0 +1,146 @@
+CREATE TABLE users (id SERIAL PRIMARY KEY, email VARCHAR(20) UNIQUE NOT NULL, name TEXT, age INT CHECK (age >= 0), admin BOOLEAN DEFAULT false, born DATE, made TIMESTAMP DEFAULT '2024-01-31 10:00')
+CREATE TABLE orders (id BIGSERIAL PRIMARY KEY, user_id INTEGER REFERENCES users(id) ON DELETE CASCADE, total NUMERIC(8,2) NOT NULL DEFAULT 0, tags TEXT[], info JSONB, at TIMESTAMPTZ)
+CREATE TABLE IF NOT EXISTS users (a int)
+CREATE TABLE users (a int)
+INSERT INTO users (email, name, age, born) VALUES ('a@x', 'ann', 30, '1990-02-03'), ('b@x', 'bob', NULL, NULL) RETURNING *
+INSERT INTO users (email, name, age) VALUES ($1, $2, $3) RETURNING id, upper(name) AS loud -- ["c@x", "it's", "41"]
+INSERT INTO users (email) VALUES ('a@x')
+INSERT INTO users (name) VALUES ('x')
+INSERT INTO users (email, age) VALUES ('d@x', -1)
+INSERT INTO users (email, age) VALUES ('d@x', 'old')
+INSERT INTO users (email, age) VALUES ($1, $2) -- ["d@x", "1.5"]
+INSERT INTO users (email, age) VALUES ($1, $2) -- ["d@x", "1767225600000"]
+INSERT INTO users (email, age) VALUES ('d@x', 1767225600000)
+INSERT INTO users (email, admin) VALUES ('d@x', 1)
+INSERT INTO users (email, born) VALUES ('d@x', '2023-02-30')
+INSERT INTO users (email, born) VALUES ('d@x', '')
+INSERT INTO users (email) VALUES ('far too long an address@x')
+INSERT INTO users (email, nope) VALUES ('d@x', 1)
+INSERT INTO users (email, name) VALUES ('d@x')
+INSERT INTO users (email) VALUES ("d@x")
+INSERT INTO users (email) VALUES (?)
+INSERT INTO users (email) VALUES ($1)
+INSERT INTO users (email) VALUES ($1) -- ["a", "b"]
+INSERT INTO users (email) VALUES ('d@x') RETURNING id
+INSERT INTO orders (user_id, total, tags, info, at) VALUES (1, 9.9, '{a,"b c"}', '{"bb": 1, "a": {"x": [1, 2]}}', '2024-03-01T12:00:00.5+02:00'), (1, 0.105, ARRAY['c'], NULL, NULL), (3, '20', NULL, '[]', '2024-03-02') RETURNING *
+INSERT INTO orders (user_id) VALUES (99)
+INSERT INTO orders (total) VALUES (1000000)
+INSERT INTO orders (info) VALUES ('{a}')
+SELECT * FROM users WHERE id = $1 -- ["1"]
+SELECT * FROM users WHERE id = $1 -- ["abc"]
+SELECT * FROM users WHERE name = 1
+SELECT * FROM users WHERE admin = 1
+SELECT * FROM users WHERE age
+SELECT * FROM user_list
+SELECT nope FROM users
+SELECT u.nope FROM users u
+SELECT users.id FROM users u
+SELECT id FROM users, orders
+SELECT `id` FROM users LIMIT 1, 2
+SELECT id FROM users WHERE id == 1
+SELECT * FROM users WHERE
+SELECT IFNULL(age, 0) FROM users
+CREATE TABLE t (id INT AUTO_INCREMENT PRIMARY KEY)
+CREATE TABLE t (at DATETIME)
+CREATE TABLE t (a INT(11))
+CREATE TABLE user (id INT)
+CREATE TABLE t (a int REFERENCES users(age))
+CREATE TABLE t (a text REFERENCES users(id))
+CREATE TABLE t (a int, a int)
+CREATE TABLE t (a boolean DEFAULT 0)
+SELECT count(*), count(age), sum(age), avg(age), min(name), max(born), max(made) FROM users
+SELECT count(*)::int AS n, sum(total), avg(total), max(total), round(avg(total), 1), sum(id), coalesce(sum(total), 0) FROM orders
+SELECT sum(total), coalesce(sum(total), 0), count(*), json_agg(id), max(total) FROM orders WHERE false
+SELECT u.name, count(o.id) AS n, sum(o.total) FROM users u LEFT JOIN orders o ON o.user_id = u.id GROUP BY u.id ORDER BY n DESC, u.id
+SELECT name, count(*) FROM users
+SELECT name, age FROM users GROUP BY name
+SELECT id FROM users WHERE count(*) > 1
+SELECT user_id, count(*) FROM orders GROUP BY 1 HAVING sum(total) > 10 ORDER BY 1
+SELECT date_trunc('month', at) AS month, count(*) FROM orders GROUP BY date_trunc('month', at) ORDER BY month
+SELECT name FROM users ORDER BY age DESC, id LIMIT $1 OFFSET $2 -- ["2", "1"]
+SELECT total FROM orders ORDER BY total
+SELECT DISTINCT user_id FROM orders ORDER BY user_id DESC
+SELECT DISTINCT user_id FROM orders ORDER BY total
+SELECT id FROM users WHERE name ILIKE $1 OR name LIKE 'B%' OR email LIKE 'c_x' -- ["%AN%"]
+SELECT id FROM users WHERE name LIKE '%' || $1 || '%' AND ($2::int IS NULL OR age > $2) -- ["n", null]
+SELECT id FROM users WHERE id = ANY($1) AND id NOT IN (2) AND age BETWEEN 1 AND 50 -- ["{1,2,3}"]
+SELECT id, (SELECT count(*) FROM orders WHERE user_id = users.id), EXISTS (SELECT 1 FROM orders o WHERE o.user_id = users.id) FROM users
+SELECT id FROM users WHERE id IN (SELECT user_id FROM orders)
+SELECT (SELECT id FROM users)
+SELECT 7 / 2, 7 / 2.0, 10.00 / 3, -7 % 3, 0.1 + 0.2, 1.50 * 2, 2 / 2.0, 1.5::float8 * 2, round(2.5), 3.7::int, - age FROM users WHERE id = 1
+SELECT 1 / 0
+SELECT 2147483647 + 1
+SELECT round(1.5::float8, 1)
+SELECT CASE WHEN age > 35 THEN 'old' WHEN age IS NULL THEN NULL ELSE 'young' END, coalesce(age, 0), nullif(age, 30), greatest(age, 35), NOT admin FROM users
+SELECT length(name), trim('  a '), substring(name from 2), left(name, 1), replace(name, 'n', 'm'), concat(name, NULL, 1), name || age FROM users
+SELECT made + interval '1 month', made - interval '2 hours 30 min', born + 1, made::date, made - born, extract(year from born), to_char(made, 'YYYY-MM-DD HH24:MI') FROM users WHERE id = 1
+SELECT now() > made, now() - interval '1 day' < now(), current_date = now()::date FROM users WHERE id = 1
+SELECT info->'a', info->'a'->'x'->>0, (info->>'bb')::int + 1, 'c' = ANY(tags) FROM orders
+SELECT json_agg(json_build_object('id', id, 'born', born, 'admin', admin) ORDER BY id DESC), array_agg(name), string_agg(email, ', ' ORDER BY email) FROM users
+SELECT u.id, coalesce(json_agg(o) FILTER (WHERE o.id IS NOT NULL), '[]') AS orders FROM users u LEFT JOIN orders o ON o.user_id = u.id WHERE u.id > 1 GROUP BY u.id ORDER BY 1
+SELECT id, row_number() OVER (ORDER BY total DESC), sum(total) OVER (PARTITION BY user_id), count(*) OVER () FROM orders ORDER BY id
+WITH big AS (SELECT * FROM orders WHERE total > 5) SELECT name, total FROM big JOIN users ON users.id = big.user_id ORDER BY 2
+WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 4) SELECT sum(i) FROM n
+SELECT id FROM users UNION SELECT 99 UNION ALL SELECT 1 ORDER BY 1 DESC
+SELECT * FROM (VALUES (1, 'a'), (2, NULL)) AS v(n, t) FULL JOIN generate_series(2, 3) g ON g = n ORDER BY g
+SELECT id, total FROM users JOIN orders USING (id) ORDER BY id
+UPDATE users SET age = age + 1, admin = NOT admin WHERE age IS NOT NULL RETURNING id, age, admin
+UPDATE users SET name = COALESCE($1, name), age = COALESCE($2, age) WHERE id = $3 RETURNING name, age -- [null, "5", "2"]
+SELECT id FROM users
+UPDATE users SET email = 'a@x' WHERE id = 2
+UPDATE users SET age = age - 10
+UPDATE users SET id = 50 WHERE id = 1
+UPDATE users SET age = name
+UPDATE users u SET age = 1 FROM orders o WHERE o.user_id = u.id AND o.total > 15
+UPDATE users SET age = 1 WHERE id = 999
+CREATE TABLE hits (page TEXT PRIMARY KEY, n INT NOT NULL DEFAULT 1)
+INSERT INTO hits (page) VALUES ('a') ON CONFLICT (page) DO UPDATE SET n = hits.n + 1 RETURNING n
+INSERT INTO hits (page, n) VALUES ('a', 5), ('A', 1) ON CONFLICT (page) DO UPDATE SET n = hits.n + EXCLUDED.n RETURNING *
+INSERT INTO hits (page) VALUES ('a') ON CONFLICT (page) DO UPDATE SET n = n + 1
+INSERT INTO hits (page) VALUES ('a') ON CONFLICT (n) DO NOTHING
+INSERT INTO hits (page) VALUES ('a'), ('b') ON CONFLICT DO NOTHING RETURNING page
+INSERT INTO hits (page) SELECT 'seed' WHERE NOT EXISTS (SELECT 1 FROM hits WHERE page = 'seed')
+INSERT INTO hits (page) VALUES ('a') ON DUPLICATE KEY UPDATE n = n + 1
+BEGIN
+DELETE FROM hits WHERE page = 'b' RETURNING *
+SAVEPOINT s
+UPDATE hits SET n = 0
+SELECT 1 / 0
+SELECT 1
+ROLLBACK TO SAVEPOINT s
+SELECT * FROM hits WHERE n > 1 FOR UPDATE
+CREATE TABLE gone (a int)
+ROLLBACK
+SELECT * FROM gone
+SELECT count(*) FROM hits
+BEGIN
+INSERT INTO hits VALUES ('c', 1)
+INSERT INTO hits VALUES ('c', 1)
+COMMIT
+INSERT INTO hits VALUES ('d', 1); INSERT INTO hits VALUES ('a', 1)
+SELECT count(*) FROM hits
+ALTER TABLE hits ADD COLUMN IF NOT EXISTS seen BOOLEAN NOT NULL DEFAULT true, ADD COLUMN id SERIAL
+ALTER TABLE hits ADD COLUMN seen BOOLEAN
+ALTER TABLE hits ADD COLUMN must TEXT NOT NULL
+ALTER TABLE hits RENAME COLUMN n TO total
+ALTER TABLE hits DROP COLUMN id, ALTER COLUMN total TYPE bigint
+CREATE INDEX IF NOT EXISTS by_total ON hits (total DESC)
+CREATE VIEW busy AS SELECT page, total FROM hits WHERE total > 1
+SELECT * FROM busy
+CREATE TYPE mood AS ENUM ('sad', 'fine', 'glad')
+CREATE TABLE days (id INT GENERATED ALWAYS AS IDENTITY, key UUID DEFAULT gen_random_uuid(), m mood, code CHAR(3), "Mixed" REAL)
+INSERT INTO days (m, code, "Mixed") VALUES ('glad', 'a', 1.5), ('sad', 'abc', 2)
+INSERT INTO days (m) VALUES ('angry')
+INSERT INTO days (id) VALUES (5)
+SELECT id, m, code, "Mixed", length(key::text) FROM days ORDER BY m
+SELECT Mixed FROM days
+SELECT id FROM days WHERE key = '12'
+DELETE FROM users WHERE id = 1
+SELECT count(*) FROM orders
+DROP TABLE users
+TRUNCATE users RESTART IDENTITY CASCADE
+INSERT INTO users (id, email) VALUES (1, 'seed')
+INSERT INTO users (email) VALUES ('next')
+SELECT setval('users_id_seq', (SELECT max(id) FROM users))
+DROP TABLE IF EXISTS orders, users, nothing
+DROP TABLE users
