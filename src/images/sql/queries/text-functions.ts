@@ -83,7 +83,9 @@ export const TEXT_FUNCTIONS: Definitions = {
       1,
     ),
     concat: (session, args) =>
-      (isMysql(session) ? strict : computed)(session, TEXT, texts(session, args), (...cells: Cell[]) => cells.join('')),
+      (isMysql(session) ? strict : computed)(session, TEXT, texts(session, args), (...cells: unknown[]) =>
+        cells.join(''),
+      ),
     concat_ws: (session, args) =>
       computed(session, TEXT, texts(session, args), (separator, ...cells) =>
         separator === null ? null : cells.filter((cell) => cell !== null).join(String(separator)),

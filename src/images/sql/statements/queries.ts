@@ -16,7 +16,7 @@ import { conditionOf, termOf } from '../queries/expressions.ts';
 import { type Field, inner, rowSource, type Scope, within } from '../queries/scope.ts';
 import { limitsOf, resultsOf, rootScope, storedOrder, translateSelect, withScope } from '../queries/select.ts';
 import { addItem, addTable } from '../queries/sources.ts';
-import { cellOf, constant, run, settled, type Term, volatile } from '../queries/terms.ts';
+import { cellOf, constant, run, type Term, volatile } from '../queries/terms.ts';
 import { now } from '../queries/time-functions.ts';
 import { done, isMysql, type Session } from '../session.ts';
 import { isUnique, placeOf, storedTable } from '../store/catalogue.ts';
@@ -25,7 +25,7 @@ import { isSameRow } from '../store/row-index.ts';
 import { holderOf, holdsRow, lockRow } from '../store/transactions.ts';
 import { all, as, itemsOf, lacking, type Statement } from '../syntax/parse.ts';
 import { shown } from '../values/cells.ts';
-import { BIGINT } from '../values/types.ts';
+import { BIGINT, TEXT } from '../values/types.ts';
 import {
   assigned,
   type Change,
@@ -36,9 +36,10 @@ import {
   insertRow,
   rivalsOf,
 } from './rows.ts';
+import { shortcut } from './shortcuts.ts';
 
-function resultOf(session: Session, tag: string, fields: readonly Field[], rows: readonly Row[]): SqlResult {
-  const types = fields.map((field) => settled(field).type);
+function resultOf(session: Session, tag: string, fields: readonly Column[], rows: readonly Row[]): SqlResult {
+  const types = fields.map(({ type }) => (type.kind === 'unknown' ? TEXT : type));
   return {
     tag,
     columns: fields.map(({ name }) => name),
@@ -51,6 +52,8 @@ function resultOf(session: Session, tag: string, fields: readonly Field[], rows:
 }
 
 export function select(session: Session, node: SelectStmt, { titles }: Statement): SqlResult {
+  const quick = shortcut(session, node, titles);
+  if (quick) return resultOf(session, `SELECT ${quick.rows.length}`, quick.fields, quick.rows);
   const lock = all('LockingClause', node.lockingClause)[0];
   const unlimited = lock ? { ...node, limitCount: undefined, limitOffset: undefined } : node;
   const { fields, sql, scope } = translateSelect(rootScope(session), unlimited, titles);

@@ -53,6 +53,9 @@ SELECT count(*)::int AS n, sum(total), avg(total), max(total), round(avg(total),
 SELECT sum(total), coalesce(sum(total), 0), count(*), json_agg(id), max(total) FROM orders WHERE false
 SELECT u.name, count(o.id) AS n, sum(o.total) FROM users u LEFT JOIN orders o ON o.user_id = u.id GROUP BY u.id ORDER BY n DESC, u.id
 SELECT name, count(*) FROM users
+SELECT count(email) AS n, count(*), admin FROM users GROUP BY admin
+SELECT count(age) FROM users
+SELECT email AS mail, born FROM users LIMIT 2 OFFSET 1
 SELECT name, age FROM users GROUP BY name
 SELECT id FROM users WHERE count(*) > 1
 SELECT user_id, count(*) FROM orders GROUP BY 1 HAVING sum(total) > 10 ORDER BY 1
