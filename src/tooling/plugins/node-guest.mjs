@@ -21,8 +21,8 @@ const guestModules = {
   resolveId(id) {
     if (id.startsWith(ENTRY)) return id;
     const name = id.replace(/^node:/, '');
-    if (Object.hasOwn(REPLACED, name))
-      return REPLACED[name].startsWith('.') ? located(REPLACED[name]) : { id: REPLACED[name], external: true };
+    const replacement = Object.hasOwn(REPLACED, name) && REPLACED[name];
+    if (replacement) return replacement.startsWith('.') ? located(replacement) : { id: replacement, external: true };
     if (Object.hasOwn(BUILT_IN, name)) return { id: name, external: true };
     return isBuiltin(id) ? LACKING + name : null;
   },
@@ -46,6 +46,7 @@ const guestModules = {
 async function bundle() {
   const { build } = await import('rolldown');
   const entries = Object.entries({ ...BUILT_IN, ...FROM_NPM, ...PARTS });
+  /** @type {import('rolldown').BuildOptions} */
   const shared = { cwd: root, write: false, logLevel: 'warn', checks: { eval: false, bundlerTimings: false } };
   // Programs print the names of classes and functions.
   const minify = { compress: { keepNames: { function: true, class: true } }, mangle: { keepNames: true } };
@@ -70,11 +71,13 @@ async function bundle() {
     },
   });
   const boot = await build({ ...shared, input: located('./boot.ts'), output: { format: 'iife', minify: true } });
+  const scripts = output.filter((file) => file.type === 'chunk');
+  /** @type {(code: string) => string} */
   const wrapped = (code) => `(function(exports,require){const libraryLoader=require;${code}\n})`;
   return {
     boot: boot.output[0].code,
-    library: Object.fromEntries(output.map(({ fileName, code }) => [fileName, wrapped(code)])),
-    packages: [...new Set(output.flatMap(({ moduleIds }) => moduleIds).flatMap((id) => PACKAGE.exec(id)?.[1] ?? []))],
+    library: Object.fromEntries(scripts.map(({ fileName, code }) => [fileName, wrapped(code)])),
+    packages: [...new Set(scripts.flatMap(({ moduleIds }) => moduleIds).flatMap((id) => PACKAGE.exec(id)?.[1] ?? []))],
   };
 }
 
