@@ -65,6 +65,7 @@ test('the single-file build works from disk', async ({ swarm }) => {
   await swarm.advance(5);
   expect((await swarm.snapshot()).tasks.filter(({ state }) => state === 'running').length).toBe(1);
   expect((await swarm.run('node1', 'docker service inspect api | jq -r .[0].Spec.Name')).screen).toContain('api');
+  expect((await swarm.run('node1', 'docker run -q --rm node:26-alpine node -p 6*7')).stdout).toBe('42\n');
   await page.getByRole('tab', { name: /Raft/ }).click();
   await page.getByRole('button', { name: 'Search', exact: true }).click();
   await page.getByRole('combobox').fill('mtls');
@@ -78,6 +79,13 @@ test('the single-file build works from disk', async ({ swarm }) => {
     .click();
   await expect(page.getByText('Step 1 of')).toBeVisible();
   const notices = await page.evaluate(() => document.lastChild?.textContent);
-  for (const name of ['react-dom', 'unbash', 'jq-wasm', '@fontsource-variable/jetbrains-mono'])
+  for (const name of [
+    'react-dom',
+    'unbash',
+    'jq-wasm',
+    'quickjs-wasi',
+    'express',
+    '@fontsource-variable/jetbrains-mono',
+  ])
     expect(notices).toContain(`\n${name} `);
 });

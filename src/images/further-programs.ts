@@ -20,6 +20,8 @@ import { hitCounter } from './examples/hit-counter.ts';
 import { visualizer } from './examples/visualizer.ts';
 import { result, vote, worker } from './examples/voting-app.ts';
 import { launching } from './launch.ts';
+import { node } from './node/node-program.ts';
+import { installPackages } from './node/packages.ts';
 import { ownPage } from './own-page/own-page.ts';
 import { addPrograms, programNamed } from './program-registry.ts';
 import { launches, programFor } from './programs.ts';
@@ -35,6 +37,8 @@ import { registry } from './servers/registry-server.ts';
 import { standIn } from './servers/stand-in.ts';
 import { elasticsearch, httpd, whoami } from './servers/web.ts';
 import { wordpress } from './servers/wordpress.ts';
+
+const catalogue = { ...launches, install: installPackages };
 
 const PROGRAMS: readonly Program[] = [
   blog,
@@ -53,9 +57,10 @@ const PROGRAMS: readonly Program[] = [
   hitCounter,
   httpd,
   mysql,
-  launching(script as Program, launches, true),
-  launching(script as Program, launches, false),
+  launching(script, catalogue, true),
+  launching(script, catalogue, false),
   standIn,
+  node,
   ownPage,
   postgres,
   haproxy,

@@ -3,8 +3,8 @@
  * A server runs inside the shell's process, and its timers and connections carry a prefix. So
  * `sh -c 'migrate && nginx'` skips `migrate` with a note, and then runs the simulated nginx.
  *
- * Simplified: a shell starts one server at a time. The server gets the shell's signals, as after `exec`, and its output
- * ignores redirections. A command that is not simulated succeeds with a note; if the main script ends with one, it is
+ * Simplified: a shell starts one server at a time. The server gets the shell's signals, as after `exec`, and only
+ * Node.js in the foreground follows redirections of its output. A command that is not simulated succeeds with a note; if the main script ends with one, it is
  * taken to be the server, and the stand-in (a generic server) plays it. The stand-in also takes over if the script
  * fails for a file of an unknown image.
  */
@@ -12,6 +12,7 @@
 import type { Container, Image, ProcessState } from '../engine/runtime/container.ts';
 import {
   CTRL_C,
+  chosenProgram,
   type Launch,
   type LaunchResult,
   type Program,
@@ -22,7 +23,6 @@ import {
 import { saysAbsent } from '../lib/says-absent.ts';
 import type { HeldData } from '../protocol/snapshot.ts';
 import { busyboxHttpd } from './busybox/httpd.ts';
-import { notingPermissions } from './busybox/permission-note.ts';
 import {
   baseName,
   installsTools,
@@ -35,7 +35,8 @@ import { isPlainServer, metadataOfImage, originOf } from './catalogue/metadata.t
 import type { Site } from './own-page/recognise.ts';
 import { programNamed } from './program-registry.ts';
 import { derived, type Step } from './servers/derived-context.ts';
-import { OWN_PAGE, standIn } from './servers/stand-in.ts';
+import { notingPermissions } from './servers/permission-note.ts';
+import { NODE, OWN_PAGE, standIn } from './servers/stand-in.ts';
 
 /** Program lookups, passed in by the catalogue. */
 interface Catalogue {
@@ -43,8 +44,15 @@ interface Catalogue {
   serverFor(image: Image, words: readonly string[]): { program: Program; argv: readonly string[] } | null;
   /** Returns true if a program of this name is taken to exist although it was not found. */
   assumes?(context: ProgramContext, name: string): boolean;
+  /** Leaves the files of a package manager's command that is not simulated. */
+  install?(context: ProgramContext, words: readonly string[]): void;
   /** Returns true if a command line that is not simulated may be a server. */
   isServer(image: Image, words: readonly string[]): boolean;
+}
+
+interface Shell extends Program {
+  /** Writes the output of the current command to wherever that is redirected. */
+  print(context: ProgramContext, state: never, stream: 'stdout' | 'stderr', text: string): void;
 }
 
 interface Server {
@@ -76,7 +84,7 @@ interface LauncherState {
 }
 
 /** Returns `shell` with the ability to launch. `isMain` is true for a container's main process. */
-export function launching(shell: Program, catalogue: Catalogue, isMain: boolean): Program<LauncherState> {
+export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): Program<LauncherState> {
   const prefixOf = ({ started }: Launches): string => `server-${started}/`;
 
   /** The server's context. Its exit ends the process, resumes the shell or does neither, depending on its mode. */
@@ -85,6 +93,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     const { sockets } = context;
     return derived(context, {
       config: { ...context.config, env: server.env },
+      isChild: !isMain || context.stdin,
       schedule: (delay, kind) => context.schedule(delay, prefix + kind),
       compute: (kind, connection) => context.compute?.(prefix + kind, connection) ?? false,
       sockets: {
@@ -128,18 +137,25 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     if (launcher.server === null) Object.assign(launcher, before);
   };
 
-  /** Runs the first that applies: a modelled server, the user's own page, a stand-in in the background, or nothing. */
+  /** Runs the first that applies: the user's JavaScript, a modelled server, the user's own page, a stand-in in the background, or nothing. */
   const start = (context: ProgramContext, launcher: Launches, launch: Launch): LaunchResult => {
     const { image } = context;
+    const asLaunched = derived(context, { config: { ...context.config, env: launch.env } });
+    const node = programNamed(NODE);
+    if (!launcher.server && node.accepts!(asLaunched, launch.words)) {
+      const mode = launch.isBackground ? 'background' : 'foreground';
+      startServer(context, launcher, node, launch, mode);
+      return mode;
+    }
     const modelled = image && catalogue.serverFor(image, launch.words);
     if (modelled) {
       const mode = launch.isBackground || daemonizes(modelled.program, modelled.argv) ? 'background' : 'foreground';
-      startServer(context, launcher, modelled.program, { ...launch, words: modelled.argv }, mode);
+      const program = chosenProgram(modelled.program, asLaunched, modelled.argv, programNamed);
+      startServer(context, launcher, program, { ...launch, words: modelled.argv }, mode);
       return mode;
     }
     const [path = ''] = launch.words;
     const name = baseName(path);
-    const asLaunched = derived(context, { config: { ...context.config, env: launch.env } });
     const ownPage = isMain && !launcher.server && programNamed(OWN_PAGE);
     if (ownPage && ownPage.accepts!(asLaunched, launch.words)) {
       const mode = launch.isBackground ? 'background' : 'foreground';
@@ -152,6 +168,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     }
     context.log('stderr', `swarmscope: ${name} is not simulated, and is assumed to succeed.`, 'skipped');
     if (installsTools(launch.words)) recordPackages(context, [LANGUAGE_PACKAGES]);
+    if (!context.earlier.includes('standInCode')) catalogue.install?.(asLaunched, launch.words);
     launcher.skipped = launch;
     return 'skipped';
   };
@@ -205,9 +222,13 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
   const inShell = (context: ProgramContext, state: LauncherState, step: Step): void =>
     step(shell, shellContext(context, state.launcher), state.shell);
 
-  const inServer = (context: ProgramContext, { launcher }: LauncherState, step: Step): void => {
-    const { server } = launcher;
-    if (server) step(programNamed(server.name), serverContext(context, launcher, server), server.state);
+  const inServer = (context: ProgramContext, state: LauncherState, step: Step): void => {
+    const { server } = state.launcher;
+    if (!server) return;
+    const own = serverContext(context, state.launcher, server);
+    const isRedirected = server.name === NODE && server.mode === 'foreground';
+    const write: ProgramContext['write'] = (stream, text) => shell.print(context, state.shell as never, stream, text);
+    step(programNamed(server.name), isRedirected ? derived(own, { write }) : own, server.state);
   };
 
   /** Passes a timer or a network message to the server if its token has the server's prefix, or else to the shell. */
@@ -241,6 +262,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
       (state.launcher.server ? inServer : inShell)(context, state, (p, c, s) => p.hungUp?.(c, s, connection)),
     input(context, state, text) {
       if (!hasForegroundServer(state)) inShell(context, state, (p, c, s) => p.input?.(c, s, text));
+      else if (state.launcher.server?.name === NODE) inServer(context, state, (p, c, s) => p.input?.(c, s, text));
       else if (context.tty && text?.includes(CTRL_C)) inServer(context, state, (p, c, s) => void p.signal(c, s, 'INT'));
     },
     signal(context, state, signal) {

@@ -19,12 +19,10 @@ done
 exec "$@"
 `;
 
-export const blogServerSource = (
-  version: string,
-): string => `// The simulator does not run JavaScript. It reads TITLE and VERSION from this file.
-const TITLE = 'My blog';
+export const blogServerSource = (version: string): string => `const TITLE = 'My blog';
 const VERSION = '${version}';
 
+const os = require('node:os');
 const escapeHtml = require('escape-html');
 const express = require('express');
 const mysql = require('mysql2/promise');
@@ -38,29 +36,41 @@ async function query(sql, values) {
   return rows;
 }
 
+const page = (content) => \`<title>\${TITLE}</title>
+<h1>\${TITLE} <small>\${VERSION} from container \${os.hostname()}</small></h1>
+<form method="POST" action="/posts">
+  <label>Title <input name="title"></label>
+  <label>Text <input name="body"></label>
+  <button type="submit">Publish</button>
+</form>
+\${content}
+\`;
+const errorLine = (text) => \`<p class="error">\${escapeHtml(text)}</p>\`;
+
 const app = express().use(express.urlencoded(), express.json());
 
 app.get('/health', (request, response) => response.json({ status: 'ok' }));
 
 app.get('/posts', async (request, response) => response.json(await query('SELECT title, body FROM posts')));
 
-app.post('/posts', async ({ body: { title, body = '' } }, response) => {
-  if (!title) return response.status(400).send('A post needs a title.');
+app.post('/posts', async (request, response) => {
+  const { title, body = '' } = request.body ?? {};
+  if (!title) return response.status(400).send(page(errorLine('A post needs a title.')));
   await query('INSERT INTO posts (title, body) VALUES (?, ?)', [title, body]);
+  console.log(\`Published "\${title}"\`);
   response.redirect(303, '/');
 });
 
 app.get('/', async (request, response) => {
   const [{ total }] = await query('SELECT COUNT(*) AS total FROM posts');
   const posts = (await query('SELECT title, body FROM posts LIMIT 10 OFFSET ?', [Math.max(0, total - 10)])).reverse();
-  response.send(\`<h1>\${TITLE} <small>\${VERSION}</small></h1>
-    <form method="POST" action="/posts">
-      <label>Title <input name="title"></label>
-      <label>Text <input name="body"></label>
-      <button>Publish</button>
-    </form>
-    <p>\${total} posts</p>
-    \${posts.map(({ title, body }) => \`<h3>\${escapeHtml(title)}</h3><p>\${escapeHtml(body)}</p>\`).join('')}\`);
+  const list = posts.map(({ title, body }) => \`<h3>\${escapeHtml(title)}</h3><p>\${escapeHtml(body)}</p>\`).join('');
+  response.send(page(total === 0 ? '<p>No posts yet.</p>' : \`<p>\${total} post\${total === 1 ? '' : 's'}</p>\${list}\`));
+});
+
+app.use((error, request, response, next) => {
+  console.error(\`Error: \${error.message}\`);
+  response.status(500).send(page(errorLine(\`Database error: \${error.message}\`)));
 });
 
 app.listen(PORT, () => console.log(\`\${TITLE} \${VERSION} is listening on port \${PORT}\`));

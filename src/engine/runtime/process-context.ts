@@ -39,6 +39,7 @@ export interface ProcessesHost {
   finishesOn(container: Container, signal: string): boolean;
   allocate(container: Container, bytes: number, isExec: boolean): boolean;
   architecture(): string;
+  capacity: NonNullable<ProgramContext['capacity']>;
   written(
     container: Container,
     process: ProcessState,
@@ -148,6 +149,10 @@ export class ProcessContext implements ProgramContext {
 
   get architecture(): string {
     return this.runner.host.architecture();
+  }
+
+  capacity(): ReturnType<ProcessesHost['capacity']> {
+    return this.runner.host.capacity();
   }
 
   allocate(bytes: number): boolean {

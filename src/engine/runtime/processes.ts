@@ -12,6 +12,7 @@ import type { Work } from './cpu.ts';
 import { MountStalled } from './mounts.ts';
 import { askerOf, EXIT, ProcessContext, type ProcessesHost } from './process-context.ts';
 import {
+  chosenProgram,
   deliverInput,
   type ProcessMessage,
   type ProcessNetwork,
@@ -75,8 +76,7 @@ export class Processes {
     const context = this.context(container, process);
     process.program = { name: program.name, state: null };
     try {
-      const other = program.yieldsTo === undefined ? null : this.host.programNamed(program.yieldsTo);
-      const chosen = other?.accepts?.(context, argv) ? other : program;
+      const chosen = chosenProgram(program, context, argv, (name) => this.host.programNamed(name));
       process.program.name = chosen.name;
       process.program.state = chosen.start(context, argv);
     } catch (error) {

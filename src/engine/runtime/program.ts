@@ -45,6 +45,8 @@ export interface ProgramContext {
   readonly now: Micros;
   /** Its output is a terminal. */
   readonly tty: boolean;
+  /** A shell that stays has started it, so it is not the container's first process. */
+  readonly isChild?: boolean;
   /** Stdin is open, so `input` may be called. */
   readonly stdin: boolean;
   /** Writes text without adding a newline. A fact reaches the attached clients, and not the log. */
@@ -67,6 +69,8 @@ export interface ProgramContext {
   random(purpose: string): Random;
   /** The host's, as `uname -m` prints it. */
   readonly architecture: string;
+  /** The host's processors and memory. */
+  capacity?(): { cpus: number; memoryBytes: number };
   /** Asks for this much memory. Returns false if the kernel kills the caller instead, which must then end with 137. */
   allocate(bytes: number): boolean;
   /** The images that a registry in this container has, as `name:tag`. */
@@ -77,7 +81,7 @@ export interface ProgramContext {
   readonly wiring?: Wiring;
   /** Reports that a stand-in plays the container's server, which its spec does not tell if a script starts it. */
   standsIn?(): void;
-  /** Reports that the user's own page is served where the spec suggests a stand-in. */
+  /** Reports that the user's own code or page runs where the spec suggests a stand-in. */
   servesOwnPage?(): void;
   /** Reports that a command has failed because the container lacks its program. */
   missesProgram?(): void;
@@ -145,8 +149,8 @@ export interface Program<State = unknown> {
   readonly isIdle?: true;
   /** True if it serves the cluster's own registry: pushes to its port are stored, and its logins are checked. */
   readonly isRegistry?: true;
-  /** The name of a program that runs in its place, if that one `accepts` the container's files and command. */
-  readonly yieldsTo?: string;
+  /** The names of programs, of which the first that `accepts` the container's files and command runs in its place. */
+  readonly yieldsTo?: readonly string[];
   accepts?(context: ProgramContext, argv: readonly string[]): boolean;
   /**
    * Starts the program and returns its initial state. It may use sockets and timers, but no handler is called before it
@@ -185,6 +189,16 @@ export interface Program<State = unknown> {
    * handle.
    */
   signal(context: ProgramContext, state: State, signal: string): boolean;
+}
+
+/** Returns the program that starts in place of `program`, which may be that one itself. */
+export function chosenProgram(
+  program: Program,
+  context: ProgramContext,
+  argv: readonly string[],
+  named: (name: string) => Program,
+): Program {
+  return program.yieldsTo?.map(named).find((other) => other.accepts?.(context, argv)) ?? program;
 }
 
 export const CTRL_C = '\x03';

@@ -158,6 +158,7 @@ export class Runtime {
       files: (container) => this.filesOf(container, true),
       allocate: (container, bytes, isExec) => this.allocate(container, bytes, isExec),
       architecture: () => host.architecture(),
+      capacity: () => ({ cpus: host.cpus(), memoryBytes: host.memoryBytes() }),
       pushed: (container) =>
         this.images.pushed([{ config: container.config, files: this.filesOf(container) }]).map(([name]) => name),
       inference: host.inference,

@@ -12,8 +12,9 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { BuildKnowledge } from '../catalogue/build-knowledge.ts';
 import { refusalOf } from '../catalogue/find-program.ts';
 import { baseName } from '../catalogue/image-tools.ts';
+import { installPackages } from '../node/packages.ts';
 import { derived } from '../servers/derived-context.ts';
-import { notingPermissions } from './permission-note.ts';
+import { notingPermissions } from '../servers/permission-note.ts';
 import { tryStep } from './script-runner.ts';
 import { initialState, type ScriptState } from './script-state.ts';
 import { BUILTINS, isBuiltin } from './shell-builtins.ts';
@@ -81,7 +82,7 @@ class BuildStep {
 
   run(): StepOutcome {
     let left = MOST_INSTRUCTIONS;
-    while (left-- > 0 && this.next());
+    while (left-- > 0 && this.next() && this.status === null);
     if (this.status === null) {
       this.assumed.add('a command that does not end');
       this.knowledge.forget([]);
@@ -165,8 +166,14 @@ class BuildStep {
           this.effects.isGuess = this.effects.wasGuess || (!isFound && !isLacking);
           return !isLacking;
         },
-        start: () => {
+        start: ({ words, env }) => {
           this.effects.isSkipped = true;
+          if (outer.earlier.includes('standInCode')) return 'skipped';
+          const error = installPackages({ files: outer.files, config: { env, mounts: [] } }, words);
+          if (error !== null && !this.isUnsure) {
+            this.output.push({ stream: 'stderr', text: error });
+            this.status = 1;
+          }
           return 'skipped';
         },
         build: { knows, skips: (words) => this.skips(words) },

@@ -64,7 +64,8 @@ export function dispatch(call: Call, state: ScriptState, path: string, starter?:
   }
   const isPiped = typeof streams.stdout === 'object' && 'buffer' in streams.stdout;
   const readsZeros = state.zeros !== undefined;
-  const demand = memoryDemandOf([name, ...args]) ?? pipedDemandOf(state, [name, ...args], isPiped);
+  const runsCode = name === 'node' && !context.earlier.includes('standInCode');
+  const demand = (runsCode ? null : memoryDemandOf([name, ...args])) ?? pipedDemandOf(state, [name, ...args], isPiped);
   if (demand) return takeMemory(context, state, demand);
   if (readsZeros) noteIgnored(context, 'the content of /dev/zero');
   if (name === 'sleep') return sleep(context, state, args);

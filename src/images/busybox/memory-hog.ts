@@ -9,6 +9,7 @@ import { seconds } from '../../engine/kernel/time.ts';
 import type { Program } from '../../engine/runtime/program.ts';
 import { memoryBytesOrNull } from '../../lib/memory-bytes.ts';
 import type { Micros } from '../../protocol/events.ts';
+import { NODE } from '../servers/stand-in.ts';
 
 export interface MemoryDemand {
   bytes: number;
@@ -59,6 +60,7 @@ export const STRESS_FAILURE =
 /** Runs such a command as a process of its own. */
 export const memoryHog: Program<MemoryDemand> = {
   name: 'memory-hog',
+  yieldsTo: [NODE],
   start(context, argv) {
     const demand = memoryDemandOf(argv) ?? ENDLESS;
     if (demand.parent) context.log('stdout', `${demand.parent}: info: [1] dispatching hogs`);

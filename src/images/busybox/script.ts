@@ -21,15 +21,16 @@ import { CLIENT, notifyClient } from './script-client.ts';
 import { abandonCommand } from './script-exits.ts';
 import { INPUT } from './script-input.ts';
 import { prompt, run, serve } from './script-runner.ts';
-import { initialState, type ScriptState, WAKE, wakeAfter } from './script-state.ts';
+import { initialState, type ScriptState, WAKE, wakeAfter, write } from './script-state.ts';
 import { BUILTINS } from './shell-builtins.ts';
 import { childContext, popFrame, topFrame } from './shell-state.ts';
 import { writeTo } from './shell-streams.ts';
 import { FOLLOW, follow } from './tail-follow.ts';
 import { takeKeys } from './terminal-input.ts';
 
-export const script: Program<ScriptState> = {
+export const script: Program<ScriptState> & { print: typeof write } = {
   name: 'script',
+  print: write,
   start(context, argv) {
     const state = initialState(context, argv);
     const [word = ''] = argv;

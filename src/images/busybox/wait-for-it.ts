@@ -4,7 +4,7 @@
  * Simplified: it is recognized by its name, whatever the file contains.
  */
 import type { Image } from '../../engine/runtime/container.ts';
-import { deliverInput, type Program, type ProgramContext } from '../../engine/runtime/program.ts';
+import { chosenProgram, deliverInput, type Program, type ProgramContext } from '../../engine/runtime/program.ts';
 import { derived, type Step } from '../servers/derived-context.ts';
 
 /** Returns true if the path has this script's name. */
@@ -61,7 +61,9 @@ export function waitingProgram(catalogue: Catalogue): Program<WaitState> {
       return context.exit(code);
     }
     const image = { ...context.image!, entrypoint: [...state.command], command: [] };
-    const { program, argv } = catalogue.forImage(image);
+    const { program: usual, argv } = catalogue.forImage(image);
+    const isEarlier = context.earlier.includes('standInCode');
+    const program = isEarlier ? usual : chosenProgram(usual, context, argv, catalogue.named);
     state.inner = { name: program.name, state: program.start(context, argv) };
   };
 

@@ -1,7 +1,6 @@
 /**
- * The blog of `~/examples/blog`, which keeps its posts in MySQL.
- * Simplified: JavaScript is not interpreted. Any Node.js script that uses MySQL and a `posts` table is this blog, and
- * only its `TITLE` and `VERSION` are read.
+ * The published image of the blog in `~/examples/blog`, which keeps its posts in MySQL. A blog that the user builds runs
+ * its own code, except under the earlier rule `standInCode`. Simplified: only `TITLE` and `VERSION` are read from the source.
  */
 
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
@@ -27,7 +26,7 @@ function constant({ image }: ProgramContext, name: 'TITLE' | 'VERSION'): string 
   return new RegExp(`\\b${name}\\s*=\\s*(['"\`])(.*)\\1`).exec(blogSourceOf(image) ?? '')?.[2] ?? '';
 }
 
-export const blog: Program = callingServer({
+const published = callingServer({
   name: 'blog',
   timeoutSeconds: 10,
   start(context) {
@@ -37,6 +36,8 @@ export const blog: Program = callingServer({
   },
   handle,
 });
+
+export const blog: Program = { ...published, yieldsTo: [] };
 
 function handle(context: ProgramContext, incoming: IncomingRequest, { db, newest }: Replies): Step {
   const { request } = incoming;

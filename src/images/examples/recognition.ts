@@ -15,7 +15,7 @@ export function blogSourceOf(image: Image | null): string | undefined {
   )?.[1].text as string | undefined;
 }
 
-/** Returns true if the command starts the blog. */
+/** Returns true if the command starts the blog. The program yields unless it is the published one, or in a recorded past. */
 export function isBlog(image: Image, [command = '', ...args]: readonly string[]): boolean {
   const isScript = /(^|\/)node$/.test(command) && args.some((word) => word.endsWith('.js'));
   return (isScript || (command === 'npm' && args.includes('start'))) && blogSourceOf(image) !== undefined;

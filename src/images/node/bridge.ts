@@ -46,7 +46,7 @@ export interface Guest {
   rejected(promise: Promise<unknown>, reason: unknown, isHandled: boolean): void;
 }
 
-export type FileError = 'ENOENT' | 'EACCES' | 'EISDIR' | 'ENOTDIR' | 'EEXIST' | 'EROFS' | 'EBUSY' | 'ENOSPC';
+export type FileError = 'ENOENT' | 'EACCES' | 'EISDIR' | 'ENOTDIR' | 'EEXIST' | 'EROFS' | 'EBUSY' | 'ENOSPC' | 'EIO';
 
 export type FileResult<Value> = { value: Value; error?: undefined } | { error: FileError };
 

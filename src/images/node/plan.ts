@@ -162,13 +162,15 @@ const SHADOWED = /^(crypto|events|fs|https?|os|path|querystring|url|util)$/;
 const importsOf = (source: string): string[] =>
   Array.from(source.replace(COMMENT, '').matchAll(IMPORT), (match) => match[2]!);
 
-/** An imported stack gets an empty folder for each host path that it did not bring along. */
+/** An imported stack seldom brings along the code that its host paths hold. */
 function mayExist({ image, config, files }: Place, path: string): boolean {
-  const isInEmptyMount = config.mounts.some(
-    ({ target }) => `${path}/`.startsWith(`${target}/`) && files.list(target)?.length === 0,
+  const isInBareMount = config.mounts.some(
+    ({ target }) =>
+      `${path}/`.startsWith(`${target}/`) &&
+      files.list(target)?.every((name) => !/\.[cm]?js$|^package\.json$/.test(name)),
   );
   const isGenerated = image?.history?.some(
     ({ createdBy }) => !/\b(CMD|ENTRYPOINT|HEALTHCHECK|USER|--chown)\b/.test(createdBy) && GENERATES.test(createdBy),
   );
-  return (isInEmptyMount && !image?.history) || Boolean(isGenerated);
+  return (isInBareMount && !image?.history) || Boolean(isGenerated);
 }

@@ -1,6 +1,6 @@
 /**
- * Serves a user's own PHP, Flask or Express page in place of the stand-in, if all that it does is to print text, the host name
- * and environment variables.
+ * Serves a user's own PHP or Flask page in place of the stand-in, if all that it does is to print text, the host name
+ * and environment variables. Under the earlier rule `standInCode`, it also serves such Express pages.
  *
  * Simplified: the server starts and stops at once, logs no requests, reloads no source but PHP's, and has shorter headers and
  * error pages.

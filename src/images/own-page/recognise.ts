@@ -50,6 +50,7 @@ function siteOf(context: ProgramContext, [command = '', ...args]: readonly strin
     const { listen = '', root = '.' } = optionsOf(args, { listen: '-S', root: '-t' });
     return phpSite(context, 'php', root, parseAddress(listen));
   }
+  if (/^(node|npm|yarn)$/.test(name)) ensure(context.earlier.includes('standInCode'));
   if (name === 'node' && args.length === 1) return expressSite(context, args[0]!);
   if (/^(npm|yarn) (run )?start$/.test([name, ...args].join(' '))) {
     const { scripts } = jsonObject(sourceOf(context, 'package.json')) ?? giveUp();

@@ -10,7 +10,8 @@ import type { ContainerConfig } from '../../engine/runtime/container.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
 import { selfSigned } from '../../lib/tls/pem.ts';
-import { metadataOfImage } from '../catalogue/metadata.ts';
+import { isUsersOwn } from '../catalogue/example-images.ts';
+import { metadataOfImage, originOf } from '../catalogue/metadata.ts';
 import { HEALTH_PATH, reportFailure } from './dependency-calls.ts';
 import { RELAY_PORT, relayResponse, socketMounts } from './docker-socket.ts';
 import {
@@ -39,10 +40,15 @@ interface StandInState {
 
 /** The program that serves the user's own web page. It runs instead if it recognises the container's files. */
 export const OWN_PAGE = 'own-page';
+/** The program that runs the user's own JavaScript, if it can. */
+export const NODE = 'node';
 
 export const standIn: Program<StandInState> = {
   name: 'web-server',
-  yieldsTo: OWN_PAGE,
+  yieldsTo: [NODE, OWN_PAGE],
+  // A model of a published image yields to this where the user has built something similar that cannot run.
+  accepts: ({ image, earlier }) =>
+    !earlier.includes('standInCode') && !(image && isUsersOwn(originOf(image).repository)),
   start(context, argv) {
     context.log('stdout', `swarmscope: this is a stand-in for ${imageName(context)}, which is not simulated. ${HINT}`);
     const definedPorts = behaviourOf(context.config.labels).ports;

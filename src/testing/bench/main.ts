@@ -25,6 +25,7 @@ import { largeClusters, mixedClusters } from './large-clusters/large-clusters.ts
 import { load } from './load.ts';
 import { type Measurement, reaches, report, reportRow, type Section } from './measurement.ts';
 import { opening } from './opening.ts';
+import { ownCode } from './own-code.ts';
 import { placement } from './placement.ts';
 import { proposals } from './proposals.ts';
 import { release } from './release.ts';
@@ -60,6 +61,7 @@ const sections: readonly Section[] = [
   hostileInput,
   failureTest,
   whatIf,
+  ownCode,
   features,
   elections,
   grading,

@@ -30,6 +30,10 @@ export const targets = {
   /** Reopening an hour with visitors, as a multiple of one without. Ten hours of them, as a multiple of one. */
   visitorsReopeningRatio: 2,
   visitorsTenHoursRatio: 12,
+  /** Ten replicas of the user's code at 50 requests a second. What if is a multiple of its time with a stand-in. */
+  ownCodeSpeed: 20,
+  ownCodeHourMegabytes: 300,
+  ownCodeWhatIfRatio: 2,
   /** Virtual seconds per second with CPU costs, and the time without any as a multiple of that before the CPU model. */
   withCosts: 20,
   withoutCostsRatio: 1.05,

@@ -21,7 +21,7 @@ class Reader {
   }
 
   byte() {
-    return this.take(1)[0] ?? 0;
+    return this.bytes[this.at++] ?? 0;
   }
 
   /** Reads an unsigned LEB128 number. It also skips a signed one. */
@@ -107,7 +107,7 @@ function meteredBody(body, index) {
     const opcode = reader.byte();
     if (opcode === PREFIX && [MEMORY_COPY, MEMORY_FILL].includes(body[reader.at] ?? 0)) code.push(...perLength);
     skipOperands(reader, opcode);
-    code.push(...body.subarray(start, reader.at));
+    for (let at = start; at < reader.at; at++) code.push(body[at] ?? 0);
     if (opcode === LOOP) code.push(...perRound);
   }
   return Uint8Array.from(code);

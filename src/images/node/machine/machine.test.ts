@@ -46,7 +46,10 @@ describe('a machine', () => {
     ],
     ['try { n.call("exit", "[0]") } finally { for (;;); }', 'exited'],
     ['try { (function f() { f() })() } catch (error) { error.name }', 'RangeError'],
-    ['(async () => { await 1; try { for (const a = []; ;) a.push("x".repeat(1e6)) } catch {} })()', 'out-of-memory'],
+    [
+      '(async () => { await 1; try { for (const a = []; ;) a.push("x".repeat(1e6)) } catch {} })()',
+      'out-of-memory: 50331648',
+    ],
   ])('runs %s', (source, result) => expect(run(source)).toBe(result));
 
   it.each(['for (;;) try { for (;;); } catch {}', '/(a+)+b/.test("a".repeat(50))'])(

@@ -10,11 +10,17 @@ import { QuickJs, type Value } from './quickjs.ts';
 export type Host = HostCalls & { random(): number };
 
 /** `fault` is an error of the guest or of QuickJS, and so ours. After all but `done`, the memory is of no further use. */
-export type Outcome = { kind: 'done' | 'exited' | 'endless' | 'out-of-memory' } | { kind: 'fault'; text: string };
+export type Outcome =
+  | { kind: 'done' | 'exited' | 'endless' }
+  | { kind: 'out-of-memory'; limitBytes: number }
+  | { kind: 'fault'; text: string };
 
 /** The instructions that one event may take. One is a round of a loop in QuickJS, mostly that over its bytecode. */
-export const MOST_INSTRUCTIONS = 200_000_000;
-export const MOST_HEAP_BYTES = 48 * 2 ** 20;
+const MOST_INSTRUCTIONS = 200_000_000;
+const MOST_HEAP_BYTES = 48 * 2 ** 20;
+/** An endless loop that has kept this much would have filled the heap. */
+const ENDLESS_GROWTH = 4 * 2 ** 20;
+const OUT_OF_MEMORY: Outcome = { kind: 'out-of-memory', limitBytes: MOST_HEAP_BYTES };
 /** The engine's own stack must hold several times this much. */
 const STACK_BYTES = 256 * 1024;
 const WASM_PAGE_BYTES = 65_536;
@@ -144,6 +150,7 @@ export class Machine {
     const { js } = this;
     this.host = host;
     this.hasChanged = true;
+    const heapBefore = this.heapBytes;
     js.exports.fuel.value = MOST_INSTRUCTIONS;
     try {
       const text = js.newString(JSON.stringify(event));
@@ -154,10 +161,11 @@ export class Machine {
       }
       js.exports.qjs_set_memory_limit(2 * MOST_HEAP_BYTES);
       const error = js.takeException();
-      return error.isUncatchable ? { kind: 'out-of-memory' } : { kind: 'fault', text: error.text };
+      return error.isUncatchable ? OUT_OF_MEMORY : { kind: 'fault', text: error.text };
     } catch (error) {
       if (error instanceof Exited) return { kind: 'exited' };
-      if (js.exports.fuel.value < 0) return { kind: 'endless' };
+      if (js.exports.fuel.value < 0)
+        return this.heapBytes - heapBefore > ENDLESS_GROWTH ? OUT_OF_MEMORY : { kind: 'endless' };
       return { kind: 'fault', text: String(error) };
     } finally {
       this.host = null;

@@ -35,7 +35,7 @@ test.each([
   ['redis:alpine', 'curl localhost'],
   ['redis:alpine', 'pgrep redis && curl localhost || exit 1'],
   ['redis:alpine', 'pgrep redis && curl localhost > /dev/null 2>&1'],
-  ['node:22-alpine node server.js', 'timeout 2 curl localhost | grep UP'],
+  ['python:3-alpine python server.py', 'timeout 2 curl localhost | grep UP'],
 ])('in %s, %s fails for lack of curl', async (image, command) => {
   expect((await lastCheck(image, command)).ExitCode).toBeGreaterThan(0);
 });

@@ -1,0 +1,72 @@
+/** A run's connections, as a server and as a client. The guest can name only those that are its own. */
+import { milliseconds } from '../../engine/kernel/time.ts';
+import type { ProgramContext } from '../../engine/runtime/program.ts';
+import type { FlowResult } from '../../engine/runtime/sockets.ts';
+import { unixMs } from '../servers/http-server.ts';
+import type { GuestEvent } from './bridge.ts';
+import type { Effect, Run } from './process-state.ts';
+
+export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effect, ['exit', number]>): void {
+  const { sockets } = context;
+  const [, id] = effect;
+  const token = run.prefix + id;
+  const own = run.opened[id];
+  switch (effect[0]) {
+    case 'respond':
+      if (id in run.served) sockets.respond(id, effect[2]);
+      if (!run.served[id]) delete run.served[id];
+      return;
+    case 'push':
+      if (run.served[id]) sockets.push(id, effect[2]);
+      return;
+    case 'hangUp':
+      if (id in run.served) sockets.hangUp(id);
+      delete run.served[id];
+      return;
+    case 'connect': {
+      if (own) return;
+      const [, , host, port, message, { hold = false, timeoutMs, tls }] = effect;
+      // Simplified: any certificate is accepted.
+      const request = tls
+        ? { ...message, tls: { serverName: host, trusted: null, nowMs: unixMs(context.now) } }
+        : message;
+      const options = { hold, ...(timeoutMs && { timeout: milliseconds(Math.ceil(timeoutMs)) }) };
+      const connection = sockets.connect(token, { host, port, protocol: 'tcp' }, request, options);
+      run.opened[id] = { connection, isHeld: hold, queue: [] };
+      return;
+    }
+    case 'send':
+      if (own?.queue) own.queue.push(effect[2]);
+      else if (own) {
+        own.queue = [];
+        sockets.send(own.connection, token, effect[2]);
+      }
+      return;
+    case 'close':
+      if (own) sockets.hangUp(own.connection);
+      delete run.opened[id];
+      return;
+    case 'lookUp':
+      return sockets.resolve(token, effect[2]);
+  }
+}
+
+/** Sends the next message, if one waits. Returns null if the guest has closed the connection. */
+export function answered(context: ProgramContext, run: Run, id: number, result: FlowResult): GuestEvent | null {
+  const own = run.opened[id];
+  if (!own) return null;
+  const next = result.ok && own.queue?.shift();
+  if (!result.ok || !own.isHeld) carryOut(context, run, ['close', id]);
+  else if (next) context.sockets.send(own.connection, run.prefix + id, next);
+  else own.queue = null;
+  if (!result.ok) return { kind: 'failure', id, reason: result.reason, remote: result.remote };
+  const { status, headers, body } = result.response;
+  return { kind: 'answer', id, reply: { status, headers, body }, remote: result.remote };
+}
+
+/** Closes everything, as the kernel does when a process ends. */
+export function closeAll(context: ProgramContext, run: Run): void {
+  for (const port of run.ports) context.sockets.unlisten(port);
+  for (const id of Object.keys(run.served)) carryOut(context, run, ['hangUp', Number(id)]);
+  for (const id of Object.keys(run.opened)) carryOut(context, run, ['close', Number(id)]);
+}

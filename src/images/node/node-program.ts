@@ -1,0 +1,240 @@
+/**
+ * Runs the user's own JavaScript: `node`, and the scripts of npm that start it. The program gets one event at a time,
+ * and those that come while it computes wait for it.
+ */
+import { behaviourOf } from '../../docker/behaviour/labels.ts';
+import { milliseconds } from '../../engine/kernel/time.ts';
+import { CTRL_C, type Program, type ProgramContext } from '../../engine/runtime/program.ts';
+import { fatalSignalNumber } from '../../engine/runtime/signals.ts';
+import { NODE } from '../servers/stand-in.ts';
+import type { GuestEvent } from './bridge.ts';
+import { answered, carryOut, closeAll } from './connections.ts';
+import type { Outcome } from './machine/machine.ts';
+import { nodeRuntime } from './node-runtime.on-demand.ts';
+import { type Plan, planOf, whyStandIn } from './plan.ts';
+import type { Effect, NodeState, Run } from './process-state.ts';
+import { startEvent } from './start-event.ts';
+import { note, Turn, WAKE } from './turn.ts';
+
+const NEXT_STEP = 'next';
+const FREE = 'free';
+const STARTUP = milliseconds(40);
+/** A shorter computation delays nothing, so that a request and its calls stay one trace. */
+const NOTICEABLE = milliseconds(20);
+/** Node.js needs this much besides its heap. */
+const OWN_BYTES = 12 * 2 ** 20;
+/** Limits on the requests that wait for a busy program, and on its own connections and their unsent messages. */
+const MOST_WAITING = 511;
+const MOST_OPEN = 1024;
+const MOST_QUEUED = 20_000;
+const CHILD_PID = 18;
+
+export const node: Program<NodeState> = {
+  name: NODE,
+  accepts: (context, argv) =>
+    !context.earlier.includes('standInCode') &&
+    !behaviourOf(context.config.labels).stand_in &&
+    whyStandIn(context, argv) === null,
+  start(context, argv) {
+    context.servesOwnPage?.();
+    context.schedule(STARTUP, NEXT_STEP);
+    return { ...(planOf(context, argv) as Plan), run: null, input: context.stdin ? [] : [null] };
+  },
+  timer(context, state, kind) {
+    const { run } = state;
+    if (kind === NEXT_STEP) nextStep(context, state);
+    else if (run && kind === run.prefix + WAKE) deliver(context, state, { kind: 'wake' });
+    else if (run && kind === run.prefix + FREE) resume(context, state, run);
+  },
+  request(context, state, { connection, port, peer, hold, request }) {
+    const { run } = state;
+    const { protocol, method, path, host, headers, body } = request;
+    // A server without TLS drops a client that begins a handshake.
+    if (!run || request.tls || (run.waiting?.events.length ?? 0) >= MOST_WAITING)
+      return context.sockets.hangUp(connection);
+    run.served[connection] = hold;
+    const message = { protocol, method, path, host, headers, body };
+    deliver(context, state, { kind: 'request', connection, port, peer, message, hold });
+  },
+  hungUp(context, state, connection) {
+    if (!state.run || !(connection in state.run.served)) return;
+    delete state.run.served[connection];
+    deliver(context, state, { kind: 'hung-up', connection });
+  },
+  answer: (context, state, token, result) =>
+    reply(context, state, token, (run, id) => answered(context, run, id, result)),
+  chunk: (context, state, token, body) =>
+    reply(context, state, token, (run, id) => (run.opened[id] ? { kind: 'chunk', id, body } : null)),
+  closed: (context, state, token) =>
+    reply(context, state, token, (run, id) => {
+      if (!run.opened[id]) return null;
+      carryOut(context, run, ['close', id]);
+      return { kind: 'closed', id };
+    }),
+  resolved: (context, state, token, answer) =>
+    reply(context, state, token, (_run, id) => ({
+      kind: 'resolved',
+      id,
+      addresses: answer.ok ? answer.addresses : [],
+      isTemporary: !answer.ok && answer.reason !== 'name not found',
+    })),
+  input(context, state, text) {
+    if (context.tty && text?.includes(CTRL_C)) {
+      context.write('stdout', '^C');
+      return void signal(context, state, 'INT');
+    }
+    const typed = context.tty && text !== null ? text.replaceAll('\r', '\n') : text;
+    if (context.tty && typed) context.write('stdout', typed);
+    state.input.push(typed === '\x04' && context.tty ? null : typed);
+    passInput(context, state);
+  },
+  signal,
+};
+
+const isFirstProcess = ({ isChild, config }: ProgramContext, { parent }: NodeState): boolean =>
+  !parent && !isChild && !config.init;
+
+/** npm passes on the two signals that stop a program. Simplified: it passes on the others too. */
+function signal(context: ProgramContext, state: NodeState, name: string): boolean {
+  const number = fatalSignalNumber(name);
+  if (state.run?.listens.includes(`SIG${name}`)) deliver(context, state, { kind: 'signal', name: `SIG${name}` });
+  else if (number === undefined || isFirstProcess(context, state)) return false;
+  else if (state.parent !== 'npm') end(context, state, 128 + number);
+  else {
+    context.write('stderr', `npm error command failed\nnpm error signal SIG${name}\n`);
+    end(context, state, 1);
+  }
+  return true;
+}
+
+function nextStep(context: ProgramContext, state: NodeState): void {
+  const step = state.steps.shift();
+  if (!step) return context.exit(0);
+  if ('prints' in step) {
+    context.write('stdout', step.prints);
+    return nextStep(context, state);
+  }
+  if ('fails' in step) {
+    context.write('stderr', step.fails);
+    return context.exit(step.code);
+  }
+  state.run = {
+    prefix: `${state.steps.length}/`,
+    memory: nodeRuntime().machines().newMemory(),
+    ...{ listens: [], notes: [], busyUntil: 0, waiting: null, ports: [], served: {}, opened: {} },
+    ...{ drainsAt: { stdout: 0, stderr: 0 }, stored: 0 },
+  };
+  deliver(context, state, startEvent(context, step, isFirstProcess(context, state) ? 1 : CHILD_PID));
+}
+
+function reply(
+  context: ProgramContext,
+  state: NodeState,
+  token: string,
+  eventOf: (run: Run, id: number) => GuestEvent | null,
+): void {
+  const { run } = state;
+  const event = run && token.startsWith(run.prefix) && eventOf(run, Number(token.slice(run.prefix.length)));
+  if (event) deliver(context, state, event);
+}
+
+function passInput(context: ProgramContext, state: NodeState): void {
+  if (state.input.length > 0 && state.run?.listens.includes('stdin'))
+    deliver(context, state, { kind: 'input', text: state.input.shift() ?? null });
+}
+
+function deliver(context: ProgramContext, state: NodeState, event: GuestEvent): void {
+  const { run } = state;
+  if (!run?.memory) return;
+  if (run.waiting) return void run.waiting.events.push(event);
+  const pool = nodeRuntime().machines();
+  const machine = pool.machineFor(run.memory);
+  const turn = new Turn(context, run, machine);
+  const outcome = machine.deliver(event, turn.host());
+  run.busyUntil = turn.now;
+  const code = outcome.kind === 'done' ? exceededLimit(context, machine.heapBytes) : exitCodeOf(context, run, outcome);
+  if (code !== null) turn.effects.push(['exit', code]);
+  if (outcome.kind !== 'done' || code !== null) release(run);
+  // What an endless loop was about to send would have waited for the event loop.
+  if (outcome.kind === 'endless') return;
+  if (run.busyUntil - context.now < NOTICEABLE) return takeEffect(context, state, run, turn.effects);
+  run.waiting = { events: [], effects: turn.effects };
+  context.schedule(run.busyUntil - context.now, run.prefix + FREE);
+}
+
+function resume(context: ProgramContext, state: NodeState, run: Run): void {
+  const { events, effects } = run.waiting!;
+  run.waiting = null;
+  takeEffect(context, state, run, effects);
+  for (const event of events) if (state.run === run) deliver(context, state, event);
+}
+
+function takeEffect(context: ProgramContext, state: NodeState, run: Run, effects: readonly Effect[]): void {
+  for (const effect of effects) {
+    if (effect[0] === 'exit') return end(context, state, effect[1]);
+    if (isOverloaded(run, effect)) {
+      note(
+        context,
+        run,
+        'the simulator has ended this program, because it has too many connections or unanswered calls.',
+      );
+      return end(context, state, 1);
+    }
+    carryOut(context, run, effect);
+  }
+  passInput(context, state);
+}
+
+function isOverloaded({ opened }: Run, [name, id]: Effect): boolean {
+  if (name === 'send') return (opened[id]?.queue?.length ?? 0) >= MOST_QUEUED;
+  return name === 'connect' && Object.keys(opened).length >= MOST_OPEN;
+}
+
+/** Returns the exit code if the kernel kills the process for its memory. */
+function exceededLimit(context: ProgramContext, heapBytes: number): number | null {
+  return context.allocate(OWN_BYTES + heapBytes) ? null : 137;
+}
+
+/** Reports how the machine has stopped. Returns null if the process hangs, or has chosen its own code. */
+function exitCodeOf(context: ProgramContext, run: Run, outcome: Outcome): number | null {
+  if (outcome.kind === 'fault') {
+    note(
+      context,
+      run,
+      `the simulated Node.js has failed. This is a gap in Swarmscope, not an error in your code.\n${outcome.text}`,
+      'skipped',
+    );
+    return 1;
+  }
+  if (outcome.kind === 'endless')
+    note(
+      context,
+      run,
+      'this program has computed for too long without a pause. The simulator takes that for an endless loop, so it hangs from now on.',
+    );
+  if (outcome.kind !== 'out-of-memory') return null;
+  note(
+    context,
+    run,
+    `this program needs more than the ${outcome.limitBytes / 2 ** 20} MiB of heap that the simulator gives it.`,
+  );
+  if (context.config.memoryBytes > 0 && !context.allocate(Number.POSITIVE_INFINITY)) return 137;
+  context.write('stderr', 'FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory\n');
+  return 134;
+}
+
+function release(run: Run): void {
+  if (run.memory) nodeRuntime().machines().discard(run.memory);
+  run.memory = null;
+}
+
+function end(context: ProgramContext, state: NodeState, code: number): void {
+  const { run } = state;
+  state.run = null;
+  if (run) {
+    release(run);
+    closeAll(context, run);
+  }
+  if (code === 0 && state.steps.length > 0) context.schedule(STARTUP, NEXT_STEP);
+  else context.exit(code);
+}

@@ -1,0 +1,3 @@
+import * as code from './runtime.ts';
+
+export const nodeRuntime = (): typeof code => code;

@@ -1,0 +1,8 @@
+/** All that only a running program needs: QuickJS and the guest. */
+/// <reference path="./node-guest.d.ts" />
+import guest from '#node-guest';
+import { MachinePool } from './machine/machine-pool.ts';
+
+let pool: MachinePool | undefined;
+
+export const machines = (): MachinePool => (pool ??= new MachinePool(guest));

@@ -1,0 +1,153 @@
+/**
+ * The container's side of one event in the guest: its clock, its calls, and their limits.
+ * Simplified: computing takes a fixed time for each instruction, whatever the container's CPU limit.
+ */
+import { KERNEL_VERSION } from '../../docker/docker-version.ts';
+import { milliseconds } from '../../engine/kernel/time.ts';
+import type { ContainerFiles } from '../../engine/runtime/container-files.ts';
+import { MountStalled } from '../../engine/runtime/mounts.ts';
+import type { ProgramContext } from '../../engine/runtime/program.ts';
+import type { Micros } from '../../protocol/events.ts';
+import { unixMs } from '../servers/http-server.ts';
+import { notingPermissions } from '../servers/permission-note.ts';
+import type { FileResult } from './bridge.ts';
+import { fileCalls } from './file-calls.ts';
+import type { Host, Machine } from './machine/machine.ts';
+import { installedVersion } from './packages.ts';
+import type { Effect, Run } from './process-state.ts';
+
+export const WAKE = 'wake';
+
+const INSTRUCTIONS_PER_MICROSECOND = 200;
+/** The price of calls that are work for the engine. */
+const INSTRUCTIONS = { file: 20_000, effect: 4000, connect: 40_000, randomByte: 10 };
+/** A program that has read the clock this often in one event is waiting for it, so each further look skips some time. */
+const BUSY_WAIT = { reads: 5000, skip: 100 };
+/** Output drains at this many microseconds for a byte. More than `burst` bytes of backlog are dropped. */
+const OUTPUT = { timePerByte: 16, burst: 512 * 1024, bytesPerWrite: 100 };
+const MOST_NOTES = 50;
+const MOST_PORTS = 64;
+
+/** Logs a note of the simulator, once. */
+export function note(context: ProgramContext, run: Run, text: string, fact?: 'skipped'): void {
+  if (run.notes.includes(text) || run.notes.length >= MOST_NOTES) return;
+  run.notes.push(text);
+  context.log('stderr', `swarmscope: ${text}`, fact);
+}
+
+export class Turn {
+  readonly effects: Effect[] = [];
+  private readonly context: ProgramContext;
+  private readonly run: Run;
+  private readonly machine: Machine;
+  private start: Micros;
+  private clockReads = 0;
+
+  constructor(context: ProgramContext, run: Run, machine: Machine) {
+    this.context = context;
+    this.run = run;
+    this.machine = machine;
+    this.start = Math.max(context.now, run.busyUntil);
+  }
+
+  /** The program's own time, which is ahead of the engine's by what it has computed. */
+  get now(): Micros {
+    return this.start + Math.floor(this.machine.instructions / INSTRUCTIONS_PER_MICROSECOND);
+  }
+
+  host(): Host {
+    const { context, run, machine } = this;
+    const effect = (one: Effect, instructions = INSTRUCTIONS.effect): void => {
+      machine.charge(instructions);
+      this.effects.push(one);
+    };
+    return {
+      ...fileCalls(run, (use) => this.withFiles(use)),
+      installed: (name, folder) => {
+        const result = this.withFiles(() => ({ value: installedVersion(context, name, folder) }));
+        return result.error ? null : result.value;
+      },
+      write: (stream, text) => this.write(stream, text),
+      exit: (code) => effect(['exit', code & 255]),
+      gap: (what) =>
+        note(
+          context,
+          run,
+          `${what.slice(0, 200)} is not simulated. This is a gap in Swarmscope, not an error in your code.`,
+          'skipped',
+        ),
+      listens(name, isListening) {
+        run.listens = [...run.listens.filter((other) => other !== name), ...(isListening ? [name] : [])];
+      },
+      wakeIn: (delayMs) => {
+        machine.charge(INSTRUCTIONS.effect);
+        const delay = milliseconds(Math.min(Math.max(1, delayMs), 2 ** 31));
+        context.schedule(this.now - context.now + Math.ceil(delay), run.prefix + WAKE);
+      },
+      now: () => {
+        if (++this.clockReads > BUSY_WAIT.reads) this.start += BUSY_WAIT.skip;
+        return unixMs(this.now);
+      },
+      random() {
+        const random = context.random('programs');
+        return ((random.next() >>> 5) * 2 ** 26 + (random.next() >>> 6)) / 2 ** 53;
+      },
+      randomBytes(count) {
+        machine.charge(INSTRUCTIONS.randomByte * count);
+        const random = context.random('programs');
+        return Array.from({ length: count }, () => random.int(256).toString(16).padStart(2, '0')).join('');
+      },
+      memory: () => ({ used: machine.heapBytes, total: context.config.memoryBytes || context.capacity!().memoryBytes }),
+      // Simplified: the host seems idle, and as old as the simulation.
+      system() {
+        const { cpus, memoryBytes } = context.capacity!();
+        const memory = { totalBytes: memoryBytes, freeBytes: memoryBytes - machine.memoryBytes };
+        return { cpus, release: KERNEL_VERSION, uptimeSeconds: context.now / 1e6, load: 0, ...memory };
+      },
+      interfaces: () => context.network.interfaces.map(({ name, address, mac }) => ({ name, address, mac })),
+      listen(port, isLoopback) {
+        machine.charge(INSTRUCTIONS.connect);
+        const isTaken = context.network.listening?.some((one) => one.port === port && one.protocol === 'tcp');
+        if (isTaken || run.ports.includes(port) || run.ports.length >= MOST_PORTS) return false;
+        run.ports.push(port);
+        context.sockets.listen(port, 'tcp', isLoopback);
+        return true;
+      },
+      unlisten(port) {
+        if (run.ports.includes(port)) context.sockets.unlisten(port);
+        run.ports = run.ports.filter((other) => other !== port);
+      },
+      respond: (...args) => effect(['respond', ...args]),
+      push: (...args) => effect(['push', ...args]),
+      hangUp: (...args) => effect(['hangUp', ...args]),
+      connect: (...args) => effect(['connect', ...args], INSTRUCTIONS.connect),
+      send: (...args) => effect(['send', ...args]),
+      close: (...args) => effect(['close', ...args]),
+      lookUp: (...args) => effect(['lookUp', ...args], INSTRUCTIONS.connect),
+    };
+  }
+
+  private write(stream: 'stdout' | 'stderr', text: string): void {
+    const { context, run } = this;
+    const backlog = Math.max(0, run.drainsAt[stream] - context.now) / OUTPUT.timePerByte;
+    const kept = text.slice(0, Math.max(0, OUTPUT.burst - backlog));
+    if (kept !== '') {
+      run.drainsAt[stream] = context.now + (backlog + kept.length + OUTPUT.bytesPerWrite) * OUTPUT.timePerByte;
+      context.write(stream, kept.length < text.length ? `${kept}\n` : kept);
+    }
+    if (kept.length < text.length)
+      note(context, run, 'this program prints too fast for the simulator, which drops some of its output.');
+  }
+
+  /** Simplified: a call on a lost NFS mount fails, where a real one waits. */
+  private withFiles<Value>(use: (files: ContainerFiles) => FileResult<Value>): FileResult<Value> {
+    this.machine.charge(INSTRUCTIONS.file);
+    try {
+      return use(notingPermissions(this.context, this.run));
+    } catch (error) {
+      if (!(error instanceof MountStalled)) throw error;
+      note(this.context, this.run, `${error.message}. A real program would wait for it, and this one gets EIO.`);
+      return { error: 'EIO' };
+    }
+  }
+}
