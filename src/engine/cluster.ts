@@ -753,6 +753,7 @@ export class Cluster {
       machines: () => Object.values(this.hardware.state.machines),
       notify: (name, container, message) => this.acting(name).runtime.deliver(container, message),
       container: (name, id) => at(name).runtime.state.containers.get(id),
+      followsExpose: (name, id) => this.library.followsExpose(at(name).runtime.state.containers.get(id)!),
       cpu: (name) => at(name).runtime.cpu,
       keepAliveOf: (name, id) => at(name).runtime.keepAliveOf(id),
       hostProcess: (name, port, protocol) => hostProcess(at(name), port, protocol),

@@ -162,6 +162,7 @@ export class Inference implements WiringSource {
       service,
       dependsOn: this.cluster.commands.deployed.find(({ id }) => id === service.id)?.dependsOn ?? [],
       seen: this.state.seen[service.id],
+      isEarlier: this.cluster.kernel.earlier.includes('standInCode'),
       image: () => this.imageNamed(image),
       files: () => [
         ...configs.flatMap(({ id }) => store.get('config', id) ?? []).map(textOf),

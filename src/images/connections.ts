@@ -33,6 +33,11 @@ export function runsRegistry(container: Container): boolean {
   return Boolean(server && programNamed(server.name).isRegistry);
 }
 
+export function followsExpose(container: Container): boolean {
+  const server = serverIn(container);
+  return Boolean(server?.state && programNamed(server.name).followsExpose?.(server.state));
+}
+
 export function upstreamsOf(container: Container): Upstream[] | undefined {
   const server = serverIn(container);
   return server?.state ? programNamed(server.name).upstreams?.(server.state) : undefined;

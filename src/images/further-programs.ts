@@ -37,6 +37,7 @@ import { registry } from './servers/registry-server.ts';
 import { standIn } from './servers/stand-in.ts';
 import { elasticsearch, httpd, whoami } from './servers/web.ts';
 import { wordpress } from './servers/wordpress.ts';
+import { standInNote } from './stand-in-note.ts';
 
 const catalogue = { ...launches, install: installPackages };
 
@@ -82,5 +83,6 @@ const PROGRAMS: readonly Program[] = [
 
 addPrograms(PROGRAMS, isExecutable, unreplicatedDataOf, {
   runStep: runBuildStep,
+  standInNote,
   knowsFile: (image, path) => new BuildKnowledge(image).knowsFile(path),
 });

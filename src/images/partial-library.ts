@@ -14,7 +14,7 @@ import { memoryNeedOf } from './catalogue/memory-need.ts';
 import { knownRepositories, metadataOf } from './catalogue/metadata.ts';
 import { platformsOf } from './catalogue/platforms.ts';
 import { contentOf, isPublished } from './catalogue/published.ts';
-import { finishesOn, keepAliveOf, routesOf, runsRegistry, upstreamsOf } from './connections.ts';
+import { finishesOn, followsExpose, keepAliveOf, routesOf, runsRegistry, upstreamsOf } from './connections.ts';
 import { withDefinedBehaviour } from './defined-program.ts';
 import { exampleRequests } from './examples/example-requests.ts';
 import { visitsOf } from './examples/visits.ts';
@@ -51,11 +51,13 @@ export const imageLibrary: ImageLibrary = {
   },
   runStep: (...step) => loadedBuilder().runStep(...step),
   knowsFile: (image, path) => loadedBuilder().knowsFile(image, path),
+  standInNote: (context) => loadedBuilder().standInNote(context),
   get buildProgram() {
     return programNamed('script');
   },
   memoryNeed: (config, image, main) => memoryNeedOf(config, image, !main || runsServer(main)),
   runsStandIn,
+  followsExpose,
   runsRegistry,
   ownPageOf,
   finishesOn,

@@ -24,10 +24,15 @@ export interface ConnectionFailure {
 /**
  * Why a container refused a connection. `other-port`: its program listens elsewhere. `starting` and `idle`: it listens nowhere,
  * soon or long after its start. `old-task`: it was started before its service published the port. `loopback`: it listens on
- * that port, but only on 127.0.0.1.
+ * that port, but only on 127.0.0.1. `followsExpose`: the program is a stand-in, which has its ports from the user's `EXPOSE`.
  */
 export type ContainerRefusal =
-  | { readonly is: 'other-port'; readonly port: number; readonly listening: readonly number[] }
+  | {
+      readonly is: 'other-port';
+      readonly port: number;
+      readonly listening: readonly number[];
+      readonly followsExpose?: true;
+    }
   | { readonly is: 'starting' | 'idle' | 'old-task' | 'loopback' };
 
 /** Failures of one connection for the same reason, with no long pause between them. `at` is the time of the latest. */

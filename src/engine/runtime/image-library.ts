@@ -76,12 +76,16 @@ export interface ImageLibrary {
   runStep(context: ProgramContext & { image: Image }, argv: readonly string[], hasMounts: boolean): StepOutcome;
   /** Returns true if a real image has, or lacks, the file at this path just as this one does. */
   knowsFile(image: Image, path: string): boolean;
+  /** Returns the lines with which a build says that a stand-in will play its image, or null. */
+  standInNote(context: ProgramContext & { image: Image }): string | null;
   /** Runs a `RUN` step under the earlier rule `lenientBuilds`. */
   readonly buildProgram: Program;
   /** Returns the memory that a main process needs, or 0. Without `main`, it assumes that the image's server runs. */
   memoryNeed(config: ContainerConfig, image: Image, main?: ProcessState): number;
   /** Returns true if a stand-in plays the container's server. */
   runsStandIn(container: Container): boolean;
+  /** Returns true if that stand-in takes its ports from the user's `EXPOSE`. */
+  followsExpose(container: Container): boolean;
   runsRegistry(container: Container): boolean;
   /** Returns the source file of the user's own page, if the container serves one. */
   ownPageOf(container: Container): string | undefined;

@@ -147,6 +147,8 @@ export interface Program<State = unknown> {
   readonly name: string;
   /** True if it only waits for requests once it has started, so that a copy of its process needs no timers. */
   readonly isIdle?: true;
+  /** Returns true if it only assumes its ports, from the `EXPOSE` of the user's Dockerfile. */
+  followsExpose?(state: State): boolean;
   /** True if it serves the cluster's own registry: pushes to its port are stored, and its logins are checked. */
   readonly isRegistry?: true;
   /** The names of programs, of which the first that `accepts` the container's files and command runs in its place. */

@@ -19,6 +19,8 @@ export interface ServiceFacts {
   /** The names in its `depends_on`. */
   readonly dependsOn: readonly string[];
   readonly seen: SeenServer | undefined;
+  /** The earlier rule `standInCode` applies. */
+  readonly isEarlier: boolean;
   /** Null if no registry and no host has it. */
   image(): Image | null;
   /** The texts of its configs, and of the files in its bind mounts. */

@@ -11,6 +11,7 @@ import type { ContainerSpec } from '../../engine/store/objects.ts';
 import { cached } from '../../lib/cached.ts';
 import { switchLabel } from '../../protocol/inferred-call.ts';
 import { proxiedPorts } from '../servers/own-ports.ts';
+import { localCalls } from './local-calls.ts';
 import { type Address, addressesInFile, type Mention, mentionsOf } from './mentions.ts';
 import { definedBehaviour, type Server, serverOf, stackOf, usualPort } from './servers.ts';
 
@@ -78,7 +79,9 @@ class Swarm {
       }),
     );
     const current = [...mentionsOf(container).toSorted((a, b) => Number(!a.port) - Number(!b.port)), ...dependencies];
-    if (current.length + previous.length === 0 && !(facts.seen?.isStandIn && definedBehaviour(facts).calls)) return [];
+    const local = facts.seen?.isStandIn && !facts.isEarlier ? this.localCallsOf(facts) : [];
+    const isNamed = current.length + previous.length + local.length > 0;
+    if (!isNamed && !(facts.seen?.isStandIn && definedBehaviour(facts).calls)) return [];
     const { isStandIn, behaviour } = this.serverOf(facts);
     if (!isStandIn || spec.mode.kind.endsWith('job')) return [];
     if (behaviour.calls)
@@ -86,15 +89,24 @@ class Swarm {
         const to = this.resolve(facts, call.host)[0]?.service.id ?? call.host;
         return { ...call, to, source: null, isOff: false, evidence: [], isPrevious: false };
       });
-    const calls: WiredCall[] = [];
+    const calls = [...local];
     for (const mention of [...current, ...previous]) {
       const isPrevious = !current.includes(mention);
       const call = this.callFor(facts, mention, before);
       const isRepeat = (other: WiredCall): boolean =>
         other.to === call?.to && (!isPrevious || other.evidence.every((text) => mention.evidence.includes(text)));
-      if (call && !calls.some(isRepeat)) calls.push({ ...call, isPrevious });
+      // A dependency that the program looks for on localhost is never called.
+      const isMissed =
+        mention.source.is === 'depends_on' && local.some(({ port, isOff }) => port === call?.port && !isOff);
+      if (call && !isMissed && !calls.some(isRepeat)) calls.push({ ...call, isPrevious });
     }
     return calls;
+  }
+
+  private localCallsOf(facts: ServiceFacts): WiredCall[] {
+    const nearby = (): ServiceFacts[] =>
+      [...facts.dependsOn, ...this.named.keys()].flatMap((name) => this.resolve(facts, name));
+    return localCalls(facts, this.serverOf(facts), () => nearby().flatMap((other) => this.serverOf(other).ports));
   }
 
   private callFor(from: ServiceFacts, mention: Mention, before: readonly WiredCall[]): WiredCall | null {

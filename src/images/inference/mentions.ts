@@ -83,9 +83,24 @@ const mentionsBySpec = new WeakMap<ContainerSpec, readonly Mention[]>();
 
 export function mentionsOf(spec: ContainerSpec): readonly Mention[] {
   return cached(mentionsBySpec, spec, () => {
-    const settings = [...spec.env.map(variableSetting), ...argumentSettings([...spec.command, ...spec.args])];
+    const settings = settingsOf(spec);
     return settings.flatMap((setting) => mentionsIn(setting, settings));
   });
+}
+
+const LOOPBACK = /\blocalhost\b|\b127\.0\.0\.1\b/gi;
+
+/** Returns the mentions of the loopback, as `localhost`. The image's variables count unless the spec replaces them. */
+export function localMentionsOf(spec: ContainerSpec, imageEnv: readonly string[]): Mention[] {
+  if (![...imageEnv, ...spec.env, ...spec.command, ...spec.args].some((text) => text.match(LOOPBACK))) return [];
+  const own = settingsOf(spec);
+  const inherited = imageEnv.map(variableSetting).filter(({ name }) => !own.some((one) => one.name === name));
+  const settings = [...own, ...inherited].map((one) => ({ ...one, value: one.value.replace(LOOPBACK, 'localhost') }));
+  return settings.flatMap((setting) => mentionsIn(setting, settings)).filter(({ host }) => host === 'localhost');
+}
+
+function settingsOf({ env, command, args }: ContainerSpec): Setting[] {
+  return [...env.map(variableSetting), ...argumentSettings([...command, ...args])];
 }
 
 function keyOf(name: string): string {

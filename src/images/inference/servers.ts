@@ -9,7 +9,7 @@ import { metadataOfImage } from '../catalogue/metadata.ts';
 import { MAIN_SHELL } from '../launch.ts';
 import { programFor } from '../programs.ts';
 import { tcpPorts } from '../servers/http-server.ts';
-import { configuredPorts, proxiedPorts } from '../servers/own-ports.ts';
+import { configuredPorts, exposedByUser, proxiedPorts } from '../servers/own-ports.ts';
 import { standIn } from '../servers/stand-in.ts';
 
 export interface Server {
@@ -69,7 +69,7 @@ const knownServers = new WeakMap<object, { inputs: unknown; server: Server }>();
 export function serverOf(facts: ServiceFacts): Server {
   const { spec } = facts.service;
   const image = facts.image();
-  const inputs = [image, facts.seen];
+  const inputs = [image, facts.seen, facts.isEarlier];
   const known = knownServers.get(spec);
   if (known && deepEqual(known.inputs, inputs)) return known.server;
   const server = inferServer(facts, image);
@@ -88,7 +88,8 @@ function inferServer(facts: ServiceFacts, image: Image | null): Server {
   const program = launch?.program.name ?? standIn.name;
   const isStandIn = !isDefined && !seen?.isOwnPage && (program === standIn.name || (seen?.isStandIn ?? false));
   const metadata = image && !image.history ? metadataOfImage(image) : undefined;
-  const isOpen = isStandIn && !metadata?.exposed.length && !behaviour.ports;
+  const declared = facts.isEarlier ? null : exposedByUser(image);
+  const isOpen = isStandIn && !metadata?.exposed.length && !declared && !behaviour.ports;
   const published = spec.endpoint?.ports ?? [];
   const imageName = container.image
     .split(/[:@][^/]*$/)[0]!
@@ -96,7 +97,7 @@ function inferServer(facts: ServiceFacts, image: Image | null): Server {
     .at(-1)!;
   const product = TOOL.test(imageName) ? undefined : usualPort(imageName);
   // An unknown image is only assumed to expose port 80.
-  const exposed = metadata || image?.history ? tcpPorts(image!.exposed) : [];
+  const exposed = declared ?? (metadata || image?.history ? tcpPorts(image!.exposed) : []);
   const guessed = [
     ...proxiedPorts(spec.annotations.labels, container.env),
     ...published.flatMap(({ protocol, targetPort }) => (protocol === 'tcp' ? targetPort : [])),

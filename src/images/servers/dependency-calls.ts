@@ -41,7 +41,9 @@ export function identityOf({ config: { labels, name } }: ProgramContext): string
 
 /** Logs a failed call, and returns the text of the 502 that follows from it. */
 export function reportFailure(context: ProgramContext, dependency: Dependency, failure: string): string {
-  const message = `call to ${addressOf(dependency)} failed: ${failure}`;
+  const isItself =
+    dependency.host === 'localhost' && !context.earlier.includes('standInCode') && context.config.mode !== 'host';
+  const message = `call to ${addressOf(dependency)} failed: ${failure}${isItself ? ' (localhost is this container itself)' : ''}`;
   context.log('stderr', message);
   return message;
 }

@@ -1,5 +1,7 @@
 /** The ports on which a definition expects its own server. */
-import type { ContainerConfig } from '../../engine/runtime/container.ts';
+import type { ContainerConfig, Image } from '../../engine/runtime/container.ts';
+import { metadataOfImage } from '../catalogue/metadata.ts';
+import { tcpPorts } from './http-server.ts';
 
 /** `DB_PORT` and the like name another server's port. */
 const PORT_VARIABLE = /^(?:PORT|(?:\w+_)?(?:HTTP|APP|LISTEN|WEB)_PORT|SERVER_PORT)=(\d+)$/;
@@ -11,6 +13,18 @@ export function configuredPorts(config: Pick<ContainerConfig, 'env' | 'health'>,
     ...config.env.flatMap((entry) => Number(PORT_VARIABLE.exec(entry)?.[1] ?? 0) || []),
     ...portsInHealthCheck(config),
   ].filter(isPort);
+}
+
+/** Returns the TCP ports of an image whose Dockerfile, by the user, has `EXPOSE`. Returns null for any other. */
+export function exposedByUser(image: Image | null): number[] | null {
+  const steps = image?.history?.filter(({ createdBy }) => /^\/bin\/sh -c #\(nop\) +EXPOSE /.test(createdBy)) ?? [];
+  if (!image || !steps.some(({ createdBy }) => / [^\s/]+(\/tcp)?( |$)/i.test(createdBy.split('EXPOSE')[1]!)))
+    return null;
+  const ports = tcpPorts(image.exposed);
+  // A base image outside the catalogue is only assumed to expose port 80.
+  const isAssumed =
+    ports.length > 1 && !metadataOfImage(image) && !steps.some(({ createdBy }) => / 80\b/.test(createdBy));
+  return isAssumed ? ports.filter((port) => port !== 80) : ports;
 }
 
 export const isPort = (port: number): boolean => port > 0 && port < 65_536;

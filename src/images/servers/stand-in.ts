@@ -24,7 +24,7 @@ import {
   served,
   tcpPorts,
 } from './http-server.ts';
-import { configuredPorts, isPort } from './own-ports.ts';
+import { configuredPorts, exposedByUser, isPort } from './own-ports.ts';
 import { guessedFailureOf, serviceIdOf, startCalls } from './stand-in-calls.ts';
 
 const HINT = 'An x-swarmscope block in a stack file can define its behaviour (see Images in the manual).';
@@ -33,6 +33,8 @@ const MONGO_HTTP_REPLY = 'It looks like you are trying to access MongoDB over HT
 interface StandInState {
   /** The ports that it has opened, or opens once it is ready. */
   ports: number[];
+  /** They come from the user's `EXPOSE`, and no definition replaces them. */
+  followsExpose: boolean;
   isReady: boolean;
   /** The requests that wait for calls, by their connection. */
   waiting: Record<string, { incoming: IncomingRequest; calls: Dependency[]; left: number }>;
@@ -52,7 +54,9 @@ export const standIn: Program<StandInState> = {
   start(context, argv) {
     context.log('stdout', `swarmscope: this is a stand-in for ${imageName(context)}, which is not simulated. ${HINT}`);
     const definedPorts = behaviourOf(context.config.labels).ports;
-    const state: StandInState = { ports: [...(definedPorts ?? portsOf(context, argv))], isReady: false, waiting: {} };
+    const exposed = definedPorts || context.earlier.includes('standInCode') ? null : exposedByUser(context.image);
+    const ports = definedPorts ?? (exposed ? withConfiguredPorts(exposed, context, argv) : portsOf(context, argv));
+    const state: StandInState = { ports: [...ports], followsExpose: exposed !== null, isReady: false, waiting: {} };
     const startup = metadataFor(context)?.startup ?? 0;
     context.standsIn?.();
     if (context.config.isJob || /^--(version|help)$/.test(argv.at(-1) ?? '')) context.exit(0);
@@ -62,6 +66,7 @@ export const standIn: Program<StandInState> = {
   },
   timer: becomeReady,
   addressed: openAddressedPorts,
+  followsExpose: (state) => state.followsExpose,
   request(context, state, incoming) {
     const { request, connection } = incoming;
     const isPage = request.protocol === 'http' ? !HEALTH_PATH.test(pathOf(incoming)) : GATEWAYS.includes(request.body);
@@ -161,6 +166,15 @@ function portsOf(context: ProgramContext, argv: readonly string[]): number[] {
   // An unknown server with the daemon's socket may be there to relay it.
   const relay = !isKnown && socketMounts(context).length > 0 ? [RELAY_PORT] : [];
   return [...new Set([...(ports.length > 0 ? ports : [80]), ...relay])];
+}
+
+/** Published ports and a health check that the image lacks only say where clients look, which may be the mistake. */
+function withConfiguredPorts(
+  exposed: number[],
+  { image, config: { env } }: ProgramContext,
+  argv: readonly string[],
+): number[] {
+  return [...new Set([...exposed, ...configuredPorts({ env, health: image?.health ?? null }, argv)].filter(isPort))];
 }
 
 function targetPorts({ meshPorts = [], ports, exposed = [], labels }: ContainerConfig): number[] {

@@ -110,7 +110,9 @@ function refusalText(refusal: ContainerRefusal): string {
     return t`It reached a container whose program listens only on 127.0.0.1, not on 0.0.0.0.`;
   if (refusal.is !== 'other-port') return t`It reached a container in which no program was listening.`;
   const [port, ports] = [String(refusal.port), shortList(refusal.listening.map(String))];
-  return t`It reached port ${port} of a container whose program listens on ${ports}.`;
+  return refusal.followsExpose
+    ? t`It reached port ${port} of a stand-in, which listens only on ${ports} because of EXPOSE in your Dockerfile.`
+    : t`It reached port ${port} of a container whose program listens on ${ports}.`;
 }
 
 function remedyOf({ is }: RequestEnd): string | null {

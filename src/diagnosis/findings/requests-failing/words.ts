@@ -50,6 +50,8 @@ function refusalText(refusal: ContainerRefusal): string {
     return t`They arrive, but the program listens only on 127.0.0.1, inside its container.`;
   if (refusal.is !== 'other-port') return t`They arrive, but no program listens on the target port.`;
   const [port, ports] = [String(refusal.port), shortList(refusal.listening.map(String))];
+  if (refusal.followsExpose)
+    return t`They arrive at port ${port} of a stand-in, which listens only on ${ports} because of EXPOSE in your Dockerfile.`;
   return plural(refusal.listening.length, {
     one: `They arrive at port ${port} of a task, whose program listens on port ${ports}.`,
     other: `They arrive at port ${port} of a task, whose program listens on ports ${ports}.`,

@@ -11,6 +11,9 @@ import { type Explanation, explanationOf } from './words.ts';
 const UNKNOWN_NAME =
   /host not found|name not found|no such host|could not translate host name|name or service not known|ENOTFOUND/i;
 
+/** The errors of common clients for a refused connection to the loopback. */
+const CALLS_ITSELF = /^(?=.*(ECONNREFUSED|connection refused|can't connect to))(?=.*(localhost|127\.0\.0\.1|::1\b))/i;
+
 /** The exit code after SIGKILL. */
 const KILLED = 137;
 
@@ -36,6 +39,12 @@ export function exitExplanation({ reason, log, node, error: message }: ExitFigur
     case 'unhealthy':
       return { cause: t`Swarm stopped it as unhealthy.` };
     case 'error': {
+      if (CALLS_ITSELF.test(log))
+        return {
+          cause: t`In a container, localhost is that container itself, where nothing listens on that port.`,
+          details: t`Its log says: “${log}”`,
+          remedy: t`Attach both to a network that you have created, and call the other by its name. Services need an overlay network.`,
+        };
       const error = errorText(message);
       const causeWithoutLog = (): string =>
         error ? t`Last error: “${error}”.` : t`Its log is empty, or its log driver keeps none.`;

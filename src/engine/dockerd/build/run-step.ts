@@ -111,8 +111,9 @@ function filesAfterLenientRun(step: RunStep): Image['files'] {
   return hasExited && !hasSkipped ? tree : withoutUnknown(image, tree);
 }
 
-function contextOf(
-  { library, image, variables, now, random, earlier }: RunStep,
+/** Returns the surroundings of a process in the image, without a network. It changes only `tree`. */
+export function contextOf(
+  { library, image, variables, now, random, earlier }: Omit<RunStep, 'instruction'>,
   tree: FileTree,
 ): ProgramContext & { image: Image } {
   const config = configOf(image, variables);

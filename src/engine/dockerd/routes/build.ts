@@ -21,7 +21,7 @@ import { validateStopSignal } from '../../runtime/signals.ts';
 import { imageAfter, isCopy, type StageState } from '../build/apply-instruction.ts';
 import { absentFrom, absentFromContext, entriesOf, withCopied } from '../build/copied-files.ts';
 import { type Instruction, parseDockerfile } from '../build/dockerfile.ts';
-import { type RunResult, runStep } from '../build/run-step.ts';
+import { contextOf, type RunStep, runStep } from '../build/run-step.ts';
 import { argumentsOf, declareArguments, enterStage, initialScope, textOf, unusedArguments } from '../build/scope.ts';
 import { type Plan, planBuild, sourceOf, stageKey } from '../build/stages.ts';
 import type { Variables } from '../build/words.ts';
@@ -145,7 +145,8 @@ function perform(daemon: Daemon, call: Call, build: Build, instruction: Instruct
     return pullSource(daemon, call, build, source);
   // Applies the instruction, and prints what the classic builder would.
   const container = isCopy(instruction) ? '' : hexId(daemon.host.random('build')).slice(0, 12);
-  const run = instruction.name === 'RUN' ? runInImage(daemon, build, instruction) : null;
+  const run =
+    instruction.name === 'RUN' ? runStep({ ...placeOf(daemon, build.image, build.variables), instruction }) : null;
   const files = isCopy(instruction) ? copied(daemon, call, build, instruction, args) : (run ?? build.image).files;
   const salt = build.usesCache ? daemon.state.disk.id : container;
   build.image = imageAfter(build, {
@@ -168,10 +169,9 @@ function perform(daemon: Daemon, call: Call, build: Build, instruction: Instruct
   proceed(daemon, call, build, isKnown ? CACHED_TIME : instruction.name === 'RUN' ? RUN_TIME : STEP_TIME);
 }
 
-function runInImage({ host }: Daemon, { image, variables }: Build, instruction: Instruction): RunResult {
+function placeOf({ host }: Daemon, image: Image, variables: Variables): Omit<RunStep, 'instruction'> {
   const { library, earlier } = host.runtime;
-  const random = host.random('build-steps');
-  return runStep({ library, image: image!, instruction, variables, now: host.now, random, earlier });
+  return { library, image, variables, now: host.now, random: host.random('build-steps'), earlier };
 }
 
 /** Returns true if this step's image is in the build cache, and adds it if not. */
@@ -313,5 +313,8 @@ function finish(daemon: Daemon, call: Call, build: Build): void {
     writeOutput(daemon, call, `Successfully tagged ${name}\n`);
     daemon.event({ type: 'image', action: 'tag', id: image.id, attributes: { name } });
   }
+  const isSilent = build.isQuiet || build.isEarlier;
+  const note = !isSilent && runtime.library.standInNote(contextOf(placeOf(daemon, image, {}), { ...image.files }));
+  if (note) writeOutput(daemon, call, note);
   daemon.endStream(call);
 }

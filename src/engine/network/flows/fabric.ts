@@ -74,6 +74,8 @@ export interface FabricHost {
   notify(machine: string, container: string, message: ProcessMessage): void;
   /** Returns the container's state, its listening ports, its start and its configuration. */
   container(machine: string, id: string): Container | undefined;
+  /** Returns true if the container's ports are only assumed, from the user's `EXPOSE`. */
+  followsExpose(machine: string, id: string): boolean;
   cpu(machine: string): Pick<Cpu, 'admits' | 'workOf' | 'state'>;
   /** Returns how long the container's server keeps an idle HTTP connection, or undefined if it sets no known limit. */
   keepAliveOf(machine: string, id: string): Micros | undefined;
@@ -842,7 +844,9 @@ export class Fabric {
     if (processes?.[0]?.isFinishing) return { is: 'idle' };
     const ports = listening.filter((socket) => socket.protocol === protocol).map((socket) => socket.port);
     if (ports.includes(port)) return { is: 'loopback' };
-    if (ports.length > 0) return { is: 'other-port', port, listening: ports };
+    const isAssumed = ports.length > 0 && this.host.followsExpose(machine, container);
+    if (ports.length > 0)
+      return { is: 'other-port', port, listening: ports, ...(isAssumed && { followsExpose: true }) };
     return { is: state === 'running' && this.now - (startedAt ?? 0) > LISTENS_WITHIN ? 'idle' : 'starting' };
   }
 

@@ -19,6 +19,7 @@ import {
   SquareTerminal,
   TriangleAlert,
   Unplug,
+  VenetianMask,
 } from 'lucide-react';
 import type { JSX } from 'react';
 import type { ImageKind } from '../../../images/kinds/image-kind.ts';
@@ -55,6 +56,8 @@ export const STATE_ICONS: Record<TaskLook, LucideIcon> = {
   comes: Plus,
   goes: Minus,
 };
+
+export const MARK_ICONS = { 'stand-in': VenetianMask } as const;
 
 /** It takes its colours and its size from the element around it. */
 export function TaskIcon({ kind, state }: { kind: ImageKind; state?: TaskLook | undefined }): JSX.Element {

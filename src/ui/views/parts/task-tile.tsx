@@ -14,7 +14,7 @@ import { DetailLines } from './detail-lines.tsx';
 import type { Highlight } from './highlight.ts';
 import { BusyMeter, busyOf, busyText, TaskQueue } from './load-marks.tsx';
 import { Probes, probesText } from './probes.tsx';
-import { STATE_ICONS, TaskIcon } from './task-icon.tsx';
+import { MARK_ICONS, STATE_ICONS, TaskIcon } from './task-icon.tsx';
 import { useTaskStyle } from './task-style.ts';
 import type { Tile } from './tile.ts';
 import type { TileFace } from './tile-face.ts';
@@ -40,7 +40,10 @@ export function TaskTile(props: Props): JSX.Element {
   const description = `${name}, ${tile.states[0]}`;
   const tag = size !== 'square' && tile.tag;
   const busy = useCluster(({ snapshot }) => face.hasMeterRoom && busyText(busyOf(snapshot, tile)));
+  const StandInIcon = MARK_ICONS['stand-in'];
+  const standIn = tile.isStandIn && t`A stand-in: the image's own code does not run here`;
   const facts = [
+    ...(standIn ? [standIn] : []),
     ...(tile.holds ? [heldDataText(tile.holds)] : []),
     ...tile.tooltipLines,
     ...(probes ? [probesText(probes)] : []),
@@ -96,6 +99,7 @@ export function TaskTile(props: Props): JSX.Element {
         </Tooltip>
       )}
       {face.hasStateMark && <StateIcon aria-hidden="true" className="task-mark" />}
+      {standIn && <StandInIcon role="img" aria-label={standIn} className="task-stand-in" />}
       {details && (
         <div className="task-details">
           <DetailLines details={details} />

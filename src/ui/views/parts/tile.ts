@@ -57,6 +57,8 @@ export interface Tile extends TaskCondition {
   probes?: ContainerView['probes'];
   /** The data of a database or a queue, while it runs. */
   holds?: ContainerView['holds'];
+  /** A stand-in runs in place of its image's software. */
+  isStandIn?: true;
   details?: Detail[];
   /** Set if it uses CPU. A `server` has a queue of requests; a `worker` takes jobs that wait elsewhere. */
   load?: 'server' | 'worker';
@@ -107,6 +109,7 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
     canBeKilled: runs,
     probes: probesOf(container, runs),
     ...(runs && container.holds && { holds: container.holds }),
+    ...(runs && container.standIn && { isStandIn: true }),
   };
 }
 
@@ -188,6 +191,7 @@ export function containerTile(
     canBeKilled: runs,
     probes: probesOf(container, runs),
     ...(runs && container.holds && { holds: container.holds }),
+    ...(runs && container.standIn && { isStandIn: true }),
   };
 }
 

@@ -59,6 +59,15 @@ export function drawTile(frame: PaintContext, tile: MapTile, box: Box, style: Ti
   const square = measure(full.initial, SMALL_FONT_SIZE, 700) <= w ? full : { ...full, initial: '' };
   const fitted = face ?? (size === 'square' ? squareFace(square) : tileFace(full, size, w, measure, false));
   if (fitted) drawFace(frame, full, box, style, fitted);
+  if (full.isStandIn) drawStandInMark(frame, box, size);
+}
+
+function drawStandInMark(frame: PaintContext, { x, y }: Box, size: TileSize): void {
+  const { card, t2, inverse, onInverse } = frame.palette;
+  const [side, overhang, fill, ink] = size === 'square' ? [12, 3, card, t2] : [17, 5, inverse, onInverse];
+  const disc = { x: x - overhang, y: y - overhang, w: side, h: side };
+  drawBox(frame, disc, side / 2, fill);
+  drawIcon(frame, 'mark stand-in', disc, 0.72, ink);
 }
 
 /** Draws a tile's icon on its coloured square (`chip`), its name, and its state below or after the name. */

@@ -5,21 +5,25 @@ import type { ImageKind } from '../../../../images/kinds/image-kind.ts';
 import { cached } from '../../../../lib/cached.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { ROLE_ICONS, type Role } from '../../parts/role-badge.tsx';
-import { KIND_ICONS, STATE_ICONS } from '../../parts/task-icon.tsx';
+import { KIND_ICONS, MARK_ICONS, STATE_ICONS } from '../../parts/task-icon.tsx';
 import type { NodeCondition } from '../../shared/node-condition.ts';
 import { CONDITION_ICONS } from '../../shared/node-symbol.tsx';
 import type { TaskLook } from '../../shared/task-condition.ts';
 import type { PaintContext } from './paint-context.ts';
 
-export type IconName = `role ${Role}` | `node ${NodeCondition}` | `kind ${ImageKind}` | `state ${TaskLook}`;
+export type IconName =
+  `role ${Role}` | `node ${NodeCondition}` | `kind ${ImageKind}` | `state ${TaskLook}` | 'mark stand-in';
 
 export const ICON_SHEET: JSX.Element = (
   <div hidden>
-    {Object.entries({ role: ROLE_ICONS, node: CONDITION_ICONS, kind: KIND_ICONS, state: STATE_ICONS }).flatMap(
-      ([group, icons]) =>
-        Object.entries(icons).map(([name, Icon]) => (
-          <Icon key={`${group} ${name}`} data-map-icon={`${group} ${name}`} />
-        )),
+    {Object.entries({
+      role: ROLE_ICONS,
+      node: CONDITION_ICONS,
+      kind: KIND_ICONS,
+      state: STATE_ICONS,
+      mark: MARK_ICONS,
+    }).flatMap(([group, icons]) =>
+      Object.entries(icons).map(([name, Icon]) => <Icon key={`${group} ${name}`} data-map-icon={`${group} ${name}`} />),
     )}
   </div>
 );
