@@ -134,7 +134,7 @@ describe('redis', () => {
   it.each([
     ['LRANGE votes 0 -5', '*0\r\n'],
     ['INCR votes', '-WRONGTYPE Operation against a key holding the wrong kind of value\r\n'],
-    ['BLPOP other votes 1', 'swarmscope: the Redis command "BLPOP with several keys" is not simulated.\r\n'],
+    ['BLPOP other votes 1', '*2\r\n$5\r\nvotes\r\n$1\r\nx\r\n'],
   ])('answers %s for a list of three', (command, answer) => {
     const harness = new ProgramHarness();
     harness.run('redis', 'redis:7');

@@ -9,9 +9,9 @@
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, type FlowTarget, type IncomingRequest, textRequest } from '../../engine/runtime/sockets.ts';
 import { parseResp } from '../../lib/clients/redis-cli.ts';
+import { redisProblem } from '../redis/redis.ts';
 import { callingServer } from '../servers/calling-server.ts';
 import { html, logDate, pathOf, served, variable } from '../servers/http-server.ts';
-import { redisProblem } from '../servers/redis.ts';
 
 const FLASK_PORT = 5000;
 const SERVER = 'Werkzeug/3.1.3 Python/3.13.1';

@@ -21,6 +21,7 @@ import type { SqlResult } from '../../lib/clients/psql.ts';
 import { parseResp } from '../../lib/clients/redis-cli.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
 import type { Micros } from '../../protocol/events.ts';
+import { redisProblem } from '../redis/redis.ts';
 import { callingServer } from '../servers/calling-server.ts';
 import { sqlAnswerOf, sqlRequest } from '../servers/database.ts';
 import {
@@ -36,7 +37,6 @@ import {
   served,
   variable,
 } from '../servers/http-server.ts';
-import { redisProblem } from '../servers/redis.ts';
 import { quote } from '../sql/data.ts';
 
 const REDIS: FlowTarget = { host: 'redis', port: 6379, protocol: 'tcp' };

@@ -1,0 +1,101 @@
+/**
+ * Redis. A request is one inline command, and the response is RESP. A first line `AUTH PASSWORD` logs the request in.
+ * Data is saved on shutdown, unless `save` is empty, and with `appendonly yes` after every write.
+ * A `swarmscope:` note is a line before the reply. A command that is not simulated gets only the note.
+ */
+import type { Program } from '../../engine/runtime/program.ts';
+import { type FlowFailureReason, type FlowTarget, textResponse } from '../../engine/runtime/sockets.ts';
+import { memoized } from '../../lib/memoized.ts';
+import { foreignData, noteOptions } from '../servers/data-file.ts';
+import { imageVersion } from '../servers/http-server.ts';
+import { keyCounts } from '../servers/stored-data.ts';
+import { type RedisState, runCommand } from './commands.ts';
+import { dropExpired } from './keyspace.ts';
+import { serveBlocked } from './lists.ts';
+import { noteEmpty } from './queue-meter.ts';
+import { dumpFile, ignoredIn, isInGroup, load, NEWEST, save, settingsOf, wordsOf } from './settings.ts';
+
+const stopped = (): RedisState => ({ settings: {}, values: {}, expires: {}, blocked: [], clients: new Map() });
+
+const parseQuery = memoized((body) => {
+  const [, login, line = ''] = /^(AUTH [^\n]*\n(?=.))?(.*)$/s.exec(body) ?? [];
+  return { login: login === undefined ? undefined : wordsOf(login), words: wordsOf(line) };
+});
+
+export const redis: Program<RedisState> = {
+  name: 'redis',
+  start(context, argv) {
+    const version = imageVersion(context, NEWEST);
+    const settings = settingsOf(context, argv);
+    if (typeof settings === 'string' || argv[1] === '--version' || argv[1] === '-v') {
+      context.log('stdout', typeof settings === 'string' ? settings : `Redis server v=${version} bits=64`);
+      context.exit(typeof settings === 'string' ? 1 : 0);
+      return stopped();
+    }
+    const saved = load(context, settings);
+    if (saved === 'foreign') {
+      context.log('stdout', foreignData(dumpFile(settings)));
+      context.exit(1);
+      return stopped();
+    }
+    if (isInGroup(settings))
+      context.log(
+        'stdout',
+        'swarmscope: replication, Sentinel and clusters are not simulated. This server keeps its own keys.',
+      );
+    noteOptions(context, ignoredIn(settings));
+    context.log('stdout', `1:M # Redis version=${version}, bits=64, just started`);
+    context.log('stdout', '1:M * Ready to accept connections tcp');
+    context.sockets.listen(Number(settings.port));
+    return { ...saved, settings, blocked: [], clients: new Map() };
+  },
+  request(context, state, { connection, request, hold }) {
+    const { login, words } = parseQuery(request.body);
+    const call = { context, state, connection, isHeld: hold };
+    dropExpired(context, state);
+    const admission = login && runCommand(call, login);
+    const answer = admission?.startsWith('-') ? admission : runCommand(call, words);
+    if (answer !== undefined) context.sockets.respond(connection, textResponse(answer));
+    if (!hold) state.clients.delete(connection);
+    serveBlocked(context, state);
+    // The queue meter, which measures the workers' backlog, has to learn that all lists are empty again.
+    if (state.filling && !Object.values(state.values).some((value) => Array.isArray(value) && value.length > 0))
+      noteEmpty(state, context.now);
+    if (state.settings.appendonly === 'yes' && state.hasWritten) save(context, state);
+    state.hasWritten = false;
+  },
+  holds({ values, lists, backlog }) {
+    const { key: keys, item: count } = keyCounts(Object.values(values));
+    if (count > 0 || lists === 'popped')
+      return { unit: lists === 'read' ? 'item' : 'queued', count, ...(backlog && { backlog }) };
+    return keys > 0 ? { unit: 'key', count: keys } : undefined;
+  },
+  records: ({ values, lists, settings }) => ({
+    counts: keyCounts(Object.values(values)),
+    path: dumpFile(settings),
+    isQueue: lists !== 'read',
+  }),
+  hungUp(_context, state, connection) {
+    state.blocked = state.blocked.filter((one) => one.connection !== connection);
+    state.clients.delete(connection);
+  },
+  timer(context, state) {
+    dropExpired(context, state);
+    serveBlocked(context, state);
+  },
+  signal(context, state, signal) {
+    if (signal !== 'TERM' && signal !== 'INT') return false;
+    context.log('stdout', '1:M # User requested shutdown...');
+    if (state.settings.save !== '') save(context, state);
+    context.log('stdout', '1:M # Redis is now ready to exit, bye bye...');
+    context.exit(0);
+    return true;
+  },
+};
+
+/** Returns the Python client's error for an unreachable redis. Source: `redis-py: redis/connection.py`. */
+export function redisProblem({ host, port }: FlowTarget, reason: FlowFailureReason): string {
+  if (reason === 'name not found') return `Error -2 connecting to ${host}:${port}. Name or service not known.`;
+  if (reason === 'connection refused') return `Error 111 connecting to ${host}:${port}. Connection refused.`;
+  return `Error 110 connecting to ${host}:${port}. Connection timed out.`;
+}
