@@ -5,8 +5,13 @@ import { call } from './core/host.ts';
 
 /** `what` is such as `fs.watch`. */
 export function gap(what: string): never {
+  throw gapError(what);
+}
+
+/** Reports a gap whose error reaches the program through a callback. */
+export function gapError(what: string): Error {
   call('gap', what);
-  throw coded('ERR_NOT_SIMULATED', `Swarmscope does not simulate ${what}. This is not an error in your program.`);
+  return coded('ERR_NOT_SIMULATED', `Swarmscope does not simulate ${what}. This is not an error in your program.`);
 }
 
 /** Stands for a function, class or object. It can be imported and passed around, and any real use reports the gap. */

@@ -46,6 +46,11 @@ export const FROM_NPM: Readonly<Record<string, string>> = {
   'escape-html': 'escape-html',
   express: 'express',
   'express@4': 'express4',
+  ioredis: './clients/ioredis.ts',
+  mysql2: './clients/mysql2.ts',
+  'mysql2/promise': './clients/mysql2-promise.ts',
+  pg: './clients/pg.ts',
+  redis: './clients/redis.ts',
 };
 
 /** Parts of the above and of the globals, which are too large to compile for every program. */

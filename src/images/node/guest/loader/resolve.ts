@@ -58,7 +58,7 @@ export const isPath = (specifier: string): boolean => /^(\/|\.\.?(\/|$))/.test(s
 export const packageOf = (specifier: string): string => /^(@[^/]*\/)?[^/]*/.exec(specifier)![0];
 
 /** Returns the highest major version that a range such as `^4.18.2` allows. */
-function majorOf(range: string): number {
+export function majorOf(range: string): number {
   return Number(/^[\s^~=v]*(\d+)/.exec(range)?.[1] ?? Number.POSITIVE_INFINITY);
 }
 
