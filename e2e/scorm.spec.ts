@@ -324,3 +324,28 @@ test('the export names a file that the site does not deliver @long', async ({ sw
   await dialog.getByRole('button', { name: 'Download package' }).click();
   await expect(dialog.getByRole('alert')).toContainText(/The file \S+\.woff2 could not be loaded/);
 });
+
+test('work that was left offline reaches the platform at the next launch of that student @long', async ({
+  swarm,
+  page,
+}) => {
+  platform = await startPlatform(await download(await openExport(swarm)));
+  const kept = (): Promise<string[]> => page.evaluate(() => Object.keys(localStorage));
+  const activity = await Activity.enter(page, ADA);
+  await activity.press('Start');
+  await expect.poll(kept).toEqual([]);
+  platform.isDown = true;
+  await activity.answer(0);
+  await expect(activity.frame.getByRole('complementary', { name: 'Learning platform' })).toContainText('this browser');
+  const finished = page.waitForResponse(/\/commit/);
+  await activity.frame.goto('about:blank');
+  await finished;
+  platform.isDown = false;
+  expect(core(ADA).score).toBe('0,0,100');
+
+  await (await Activity.enter(page, 'Bob')).press('Start');
+  await expect.poll(() => core('Bob').score).toBe('0,0,100');
+  await Activity.enter(page, ADA);
+  await expect.poll(() => core(ADA).score).toBe('20,0,100');
+  await expect.poll(kept).toEqual([]);
+});

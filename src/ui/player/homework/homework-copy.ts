@@ -102,7 +102,7 @@ function mergeStudent(local: StudentWork, copy: StudentWork): StudentWork {
 }
 
 /** An answer of this browser stands, help stays counted, and a challenge keeps the recording that has decided it. */
-function mergeItem(local: ItemResult, copy: ItemResult): ItemResult {
+export function mergeItem(local: ItemResult, copy: ItemResult): ItemResult {
   const isDecided = ({ work }: ItemResult, step: string): boolean => Boolean(work[step]?.solved || work[step]?.shown);
   const decisive = Object.entries(copy.recordings).filter(([step]) => isDecided(copy, step) && !isDecided(local, step));
   const guesses = [...new Set([...(local.guesses ?? []), ...(copy.guesses ?? [])])];

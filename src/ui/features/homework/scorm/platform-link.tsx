@@ -17,7 +17,11 @@ export default function PlatformLink() {
       className={`${noticeCard} flex-col items-start ring-2 ring-danger py-3! pr-4!`}
     >
       <div role="alert">
-        <p>{t`The platform has not saved your latest work. Keep this page open, check your connection and try again.`}</p>
+        <p>
+          {unsaved.isKept
+            ? t`The platform has not saved your latest work. Check your connection. If you leave, this browser keeps the work, and sends it when you open the activity here again.`
+            : t`The platform has not saved your latest work. Keep this page open, check your connection and try again.`}
+        </p>
         <p className="mt-1 text-small break-words text-t2">{unsaved.why}</p>
       </div>
       <Button onClick={unsaved.retry}>{t`Save again`}</Button>

@@ -31,6 +31,7 @@ export function timespan(ms: number): string {
 
 /** The constructor and every method throw `PlatformError`. */
 export class PlatformSession {
+  readonly studentId: string;
   readonly studentName: string;
   /** The work from the last visit. It is empty on the first visit. */
   readonly suspendData: string;
@@ -59,7 +60,8 @@ export class PlatformSession {
     this.#platform = platform;
     this.#elapsedMs = elapsedMs;
     platform.initialize();
-    this.studentName = platform.get('cmi.core.student_name').trim() || platform.get('cmi.core.student_id').trim();
+    this.studentId = platform.get('cmi.core.student_id').trim();
+    this.studentName = platform.get('cmi.core.student_name').trim() || this.studentId;
     const status = platform.get(STATUS);
     this.suspendData = platform.get(SUSPEND_DATA);
     this.wasFinished = FINAL_STATUSES.includes(status);

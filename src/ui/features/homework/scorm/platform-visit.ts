@@ -11,6 +11,7 @@ import { findApi, Platform, PlatformError } from './platform-api.ts';
 import { PlatformDelivery } from './platform-delivery.ts';
 import { PlatformSession } from './platform-session.ts';
 import { BadSuspendData, packWork, type SuspendedWork, unpackWork } from './suspend-data.ts';
+import { UnsentWork } from './unsent-work.ts';
 
 /** A notice that the student must read before the assignment opens. `proceed` opens it. */
 export type BlockingNotice =
@@ -23,8 +24,8 @@ interface VisitState {
   obstacle: BlockingNotice | null;
   /** False if the platform has opened the activity for review, in which case nothing is saved. */
   isRecorded: boolean;
-  /** The platform has refused the latest work, or cannot be reached. */
-  unsaved: { why: string; retry(): void } | null;
+  /** The platform has refused the latest work, or cannot be reached. `isKept`: the browser has it. */
+  unsaved: { why: string; isKept: boolean; retry(): void } | null;
 }
 
 export const useVisit = create<VisitState>()(() => ({ obstacle: null, isRecorded: true, unsaved: null }));
@@ -73,17 +74,18 @@ function connect(assignment: Assignment): void {
 
 /** Saved work that cannot be read stays on the platform until the student chooses to start over. */
 function resume(assignment: Assignment, session: PlatformSession): void {
-  const scheme = { ...assignment, items: readableItems(assignment) };
+  const scheme = { id: assignment.id, title: assignment.title, items: readableItems(assignment) };
   // Feedback, points, hints and the cluster itself would all give answers away before the attempt that counts.
   if (session.isPreview) return showBlockingNotice({ is: 'preview', title: assignment.title, items: scheme.items });
   useVisit.setState({ isRecorded: session.isRecorded });
+  const unsent = new UnsentWork(scheme, session);
   const open = (work: SuspendedWork): void => {
-    const proceed = (): void => startWork(assignment, scheme, session, work);
+    const proceed = (): void => startWork(assignment, scheme, session, unsent, work);
     if (session.isRecorded) proceed();
     else showBlockingNotice({ is: 'not recorded', proceed });
   };
   try {
-    open(savedWork(scheme, session));
+    open(unsent.addTo(() => savedWork(scheme, session)));
   } catch (error) {
     if (!(error instanceof BadSuspendData)) throw error;
     showBlockingNotice({ is: 'bad work', why: error.message, proceed: () => open(noWork) });
@@ -101,21 +103,27 @@ function startWork(
   assignment: Assignment,
   scheme: MarkingScheme,
   session: PlatformSession,
+  unsent: UnsentWork,
   saved: SuspendedWork,
 ): void {
   const current = () => homeworkOf(useHomework.getState(), assignment.id);
   restoreHomework(assignment, session.studentName || t`Unnamed student`, saved.items);
   changeStudent(assignment.id, current()!.id, () => ({ reached: saved.reached }));
   const delivery = new PlatformDelivery(session, (state) => {
-    if (state === 'saved') return useVisit.setState({ unsaved: null });
+    if (state === 'saved') {
+      unsent.markSent();
+      return useVisit.setState({ unsaved: null });
+    }
     const why = state === 'unreachable' ? t`The platform cannot be reached.` : failureText(state);
-    useVisit.setState({ unsaved: { why, retry: save } });
+    useVisit.setState({ unsaved: { why, isKept: unsent.isKept, retry: save } });
   });
   const save = (): void => {
     const homework = current();
     if (!homework) return;
     const { grade, isComplete } = homeworkProgress(homework);
-    delivery.send({ suspendData: packWork(scheme, homework), percent: grade.percent, isFinished: isComplete });
+    const suspendData = packWork(scheme, homework);
+    unsent.keep(suspendData);
+    delivery.send({ suspendData, percent: grade.percent, isFinished: isComplete });
   };
   save();
   addEventListener('online', () => delivery.handleOnline());

@@ -1,7 +1,9 @@
 /**
  * The first script of a SCORM package. It replaces the browser's storage with one in memory, because everyone who uses
- * this browser shares the platform's origin. The platform alone keeps a student's work.
+ * this browser shares the platform's origin. Only work that the platform still lacks goes into the real one.
  */
+Object.defineProperty(window, 'browserStorage', { get: Object.getOwnPropertyDescriptor(window, 'localStorage').get });
+
 for (const name of ['localStorage', 'sessionStorage']) {
   const methods = {
     getItem: (key) => (Object.hasOwn(storage, key) ? storage[key] : null),
