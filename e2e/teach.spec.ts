@@ -95,7 +95,9 @@ test('an edit of a shared assignment is confirmed, or made in a copy @long', asy
   await button(page, 'Edit the assignment').click();
   await button(editor, 'Move Troubleshooting 18 up').click();
   await button(editor, 'Remove Troubleshooting 18').click();
-  await expect(warning).toContainText('Work on “Troubleshooting 18” will no longer count.');
+  await expect(warning).toContainText(
+    'Work on “Troubleshooting 18” counts only for students who hand in the earlier version.',
+  );
   await page.keyboard.press('Escape');
   await expect(itemsIn(editor)).toHaveText([/Troubleshooting 18/, /Raft consensus/]);
   await button(editor, 'Remove Troubleshooting 18').click();

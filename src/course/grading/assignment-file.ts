@@ -18,9 +18,11 @@ import {
   lessonOfItem,
   predictionsSchema,
 } from './assignment.ts';
+import { packVersions, unpackVersions } from './earlier-versions.ts';
 
 export const MAX_ASSIGNMENT = 4_000_000;
 export const MAX_ITEMS = 30;
+const MAX_VERSIONS = 1000;
 
 type AssignmentIds = Pick<Assignment, 'id' | 'title' | 'items'>;
 
@@ -37,6 +39,7 @@ const frontMatter = v.strictObject({
       () => t`“lessons” must name at least one lesson, and each only once.`,
     ),
   ),
+  earlier: v.optional(list(list(name, MAX_ITEMS), MAX_VERSIONS), []),
 });
 
 /** The ids of a lesson that is an assignment of its own, and of its only item. Saved results depend on these formulas. */
@@ -70,11 +73,13 @@ export function readAssignment(file: string, courseSource: CourseSource): Assign
     swarmscopeAssignment: format,
     assignment: id,
     lessons,
+    earlier: versions,
     ...settings
   } = readYaml(frontMatter, yaml, lineCount(opening) + 1);
-  const sources = readSources(source.slice(head.length), lineCount(head) + 1, lessons);
+  const sources = readSources(source.slice(head.length), lineCount(head) + 1, [...lessons, ...versions.flat()]);
   const items = lessons.map((lesson) => ({ id: lesson, ...(sources.has(lesson) && { source: sources.get(lesson)! }) }));
-  for (const item of items) {
+  const earlier = unpackVersions(items, { versions, sources: Object.fromEntries(sources) });
+  for (const item of new Set([...items, ...earlier.flat()])) {
     try {
       lessonOfItem(item, courseSource);
     } catch (error) {
@@ -82,7 +87,7 @@ export function readAssignment(file: string, courseSource: CourseSource): Assign
       throw new BadLesson(t`In the lesson “${item.id}”: ${error.message}`);
     }
   }
-  return { id, ...settings, ...(format && { format }), items };
+  return { id, ...settings, ...(format && { format }), items, ...(earlier.length > 0 && { earlier }) };
 }
 
 function readSources(body: string, firstLine: number, ids: readonly string[]): Map<string, string> {
@@ -111,7 +116,9 @@ export function writeAssignment({
   predictions,
   format,
   items,
+  earlier,
 }: Assignment): string {
+  const { versions, sources } = packVersions({ items, earlier });
   const settings = stringify({
     swarmscopeAssignment: format,
     assignment,
@@ -119,8 +126,10 @@ export function writeAssignment({
     instructions: instructions?.trim() || undefined,
     predictions,
     lessons: items.map((item) => item.id),
+    earlier: versions.length > 0 ? versions : undefined,
   });
-  const blocks = items.flatMap(({ id: lesson, source }) => {
+  const texts = [...items, ...Object.entries(sources).map(([id, source]) => ({ id, source }))];
+  const blocks = texts.flatMap(({ id: lesson, source }) => {
     if (source === undefined) return [];
     const fence = backquotesAround(source, 4);
     return [`\n${fence}lesson id=${lesson}\n${source.replace(/\n$/, '')}\n${fence}\n`];

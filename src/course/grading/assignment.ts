@@ -23,6 +23,8 @@ export interface Assignment {
    */
   format?: 1 | 2 | undefined;
   items: readonly AssignmentItem[];
+  /** The items of the other versions that were shared, newest first. Only the teacher's copy has them. */
+  earlier?: readonly (readonly AssignmentItem[])[] | undefined;
 }
 
 export const MAX_INSTRUCTIONS = 4000;

@@ -96,7 +96,7 @@ export function claimedGrade(items: readonly GradedItem[], result: Pick<Result, 
   return gradeOf(items.map(gradeItem));
 }
 
-function gradeOf(items: ItemGrade[]): Grade {
+export function gradeOf(items: ItemGrade[]): Grade {
   const points = sum(items.map((item) => item.points));
   const total = sum(items.map((item) => item.total));
   return { items, points, total, percent: percentOf(points, total) };

@@ -3,12 +3,12 @@
 import { correctAnswers, type Lesson } from '../format/lesson.ts';
 import { type CauseId, causes } from '../incidents/causes.ts';
 import { isIncident } from '../incidents/incident.ts';
-import type { Grade, QuestionGrade } from './grade.ts';
-import type { MarkingScheme } from './roster.ts';
+import type { GradedItem, ItemGrade, QuestionGrade } from './grade.ts';
+import { type GradedResult, gradedItemsOf, type MarkingScheme } from './roster.ts';
 
 interface Missed {
-  /** The id of the item. */
-  item: string;
+  /** The lesson, in the version that these students had. */
+  lesson: Lesson;
   step: number;
   /** The question or the goal, in which backquotes mark code. */
   text: string;
@@ -28,14 +28,24 @@ export interface MissedGoal extends Missed {
 const mostMissed = <One extends Missed>(all: One[]): One[] =>
   all.filter(({ missed }) => missed > 0).sort((a, b) => b.missed - a.missed);
 
-export function missedQuestions({ items }: MarkingScheme, grades: readonly Grade[]): MissedQuestion[] {
-  const questions = items.flatMap(({ id, lesson }, index) =>
+type Rows = readonly Pick<GradedResult, 'grade' | 'earlierItems'>[];
+
+/** Returns each version of an item with the grades on it. */
+function gradesByItem(scheme: MarkingScheme, rows: Rows): [GradedItem, ItemGrade[]][] {
+  const all = rows.flatMap((row) =>
+    gradedItemsOf(scheme, row).map((item, at) => ({ item, grade: row.grade.items[at]! })),
+  );
+  return [...Map.groupBy(all, ({ item }) => item)].map(([item, some]) => [item, some.map(({ grade }) => grade)]);
+}
+
+export function missedQuestions(scheme: MarkingScheme, rows: Rows): MissedQuestion[] {
+  const questions = gradesByItem(scheme, rows).flatMap(([{ lesson }, grades]) =>
     lesson.steps.map(({ title, predict }, step): MissedQuestion => {
       const given = grades.flatMap((grade) =>
-        grade.items[index]!.questions.filter((one) => one.step === step && one.answer !== null),
+        grade.questions.filter((one) => one.step === step && one.answer !== null),
       );
       const missed = given.filter(({ isRight }) => !isRight).length;
-      return { item: id, step, text: predict?.question ?? title, missed, answers: answersOf(lesson, step, given) };
+      return { lesson, step, text: predict?.question ?? title, missed, answers: answersOf(lesson, step, given) };
     }),
   );
   return mostMissed(questions);
@@ -57,12 +67,12 @@ function answersOf(lesson: Lesson, step: number, given: readonly QuestionGrade[]
   }));
 }
 
-export function missedGoals({ items }: MarkingScheme, grades: readonly Grade[]): MissedGoal[] {
-  const goals = items.flatMap(({ id, lesson }, index) =>
+export function missedGoals(scheme: MarkingScheme, rows: Rows): MissedGoal[] {
+  const goals = gradesByItem(scheme, rows).flatMap(([{ lesson }, grades]) =>
     lesson.steps.flatMap(({ goals = [] }, step) =>
       goals.map(({ say }, goal): MissedGoal => {
         const seen = grades.flatMap((grade) => {
-          const outcome = grade.items[index]!.challenges.find((one) => one.step === step)?.replay?.goals[goal];
+          const outcome = grade.challenges.find((one) => one.step === step)?.replay?.goals[goal];
           return outcome && !outcome.isMet ? [outcome.saw] : [];
         });
         const counts = [...new Set(seen.filter(Boolean))].map((text) => ({
@@ -70,7 +80,7 @@ export function missedGoals({ items }: MarkingScheme, grades: readonly Grade[]):
           students: seen.filter((other) => other === text).length,
         }));
         const [saw = null] = counts.sort((a, b) => b.students - a.students);
-        return { item: id, step, text: say, missed: seen.length, saw };
+        return { lesson, step, text: say, missed: seen.length, saw };
       }),
     ),
   );

@@ -30,7 +30,8 @@ export const itemResultSchema = v.object({
 });
 
 const resultSchema = v.object({
-  assignment: v.object({ id: text, title: text }),
+  /** `lessons` has the ids of the items in the student's version. Results of 2.0.0 and before lack it. */
+  assignment: v.object({ id: text, title: text, lessons: v.exactOptional(texts) }),
   /** Random, and the same in every file that one browser writes for this student and assignment. */
   id: text,
   name: v.pipe(v.string(), v.trim(), v.nonEmpty(), v.maxLength(MAX_NAME)),

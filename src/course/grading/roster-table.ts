@@ -41,7 +41,10 @@ const FORMULA = /^[\s\u200b-\u200f]*[=+\-@＝＋－＠]|^[\t\r]/;
  * delimiter, numbers have a decimal comma, as spreadsheets expect in the countries that use it. No cell looks like a
  * date unless it is one.
  */
-export function rosterCsv({ items }: MarkingScheme, { rows, rejected }: Roster, delimiter: ',' | ';' = ','): string {
+export function rosterCsv(scheme: MarkingScheme, { rows, rejected }: Roster, delimiter: ',' | ';' = ','): string {
+  // A lesson that has been removed keeps its column while a result has it.
+  const all = [...scheme.items, ...rows.flatMap(({ earlierItems = [] }) => earlierItems)];
+  const items = all.filter((item, index) => all.findIndex(({ id }) => id === item.id) === index);
   const headings = [
     t`Name`,
     t`Score (%)`,
@@ -63,7 +66,7 @@ export function rosterCsv({ items }: MarkingScheme, { rows, rejected }: Roster, 
     return [
       result.name,
       ...[grade.percent, grade.points, grade.total, right, questions, passed, challenges, hints, solutions],
-      ...grade.items.map(({ points }) => points),
+      ...items.map(({ id }) => grade.items.find((item) => item.id === id)?.points ?? ''),
       remarks.map(({ text }) => text).join(' ') || checkedText(grade),
       new Date(result.date).toISOString().slice(0, 16).replace('T', ' '),
       file,

@@ -71,11 +71,10 @@ test('a copy, a false claim and a namesake are noticed', async () => {
 
 test('the most missed questions and goals come with their counts', async () => {
   const { rows } = await roster(file('A'), file('B', { answer: 0, isSolved: false }), file('C', { answer: 0 }));
-  const grades = rows.map(({ grade }) => grade);
-  expect(missedQuestions(scheme, grades)).toMatchObject([
+  expect(missedQuestions(scheme, rows)).toMatchObject([
     { missed: 2, answers: [{ chosen: 2 }, { chosen: 1, isRight: true }] },
   ]);
-  expect(missedGoals(scheme, grades)).toMatchObject([{ missed: 1, saw: { text: 'web has 3 tasks.', students: 1 } }]);
+  expect(missedGoals(scheme, rows)).toMatchObject([{ missed: 1, saw: { text: 'web has 3 tasks.', students: 1 } }]);
 });
 
 test.each([

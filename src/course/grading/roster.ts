@@ -1,10 +1,12 @@
 /** Grades the files of a class, and notes what a teacher should check. The page and `swarmscope grade` share this. */
 
 import { t } from '@lingui/core/macro';
+import { cached } from '../../lib/cached.ts';
 import type { ChallengeReplay } from '../../protocol/challenge.ts';
 import { encodingProblem } from '../opening/text-file.ts';
 import {
   type Assignment,
+  type AssignmentItem,
   areSimilarNames,
   type CourseSource,
   lessonOfItem,
@@ -12,7 +14,8 @@ import {
   studentSeed,
 } from './assignment.ts';
 import { answersTo, idsOfLessonFile, isLessonFile } from './assignment-file.ts';
-import { type Grade, type GradedItem, gradeResult, type ReplayChallenge } from './grade.ts';
+import type { Grade, GradedItem, ReplayChallenge } from './grade.ts';
+import { gradeByVersion, withCorrections } from './grade-by-version.ts';
 import { BadResult, type Result, readResult } from './result.ts';
 import { haveSameQuestions } from './same-questions.ts';
 import { layoutOf, OUTDATED } from './work.ts';
@@ -20,13 +23,20 @@ import { layoutOf, OUTDATED } from './work.ts';
 /** The teacher's copy of an assignment, with its lessons parsed. */
 export interface MarkingScheme extends Pick<Assignment, 'id' | 'title'> {
   items: readonly GradedItem[];
+  /** The items of the earlier versions, newest first. */
+  earlier?: readonly (readonly GradedItem[])[];
 }
 
 export interface GradedResult {
   file: string;
   result: Result;
   grade: Grade;
+  /** The items that `grade` is for, if they are not the scheme's current ones. */
+  earlierItems?: readonly GradedItem[];
 }
+
+export const gradedItemsOf = (scheme: MarkingScheme, row: Pick<GradedResult, 'earlierItems'>): readonly GradedItem[] =>
+  row.earlierItems ?? scheme.items;
 
 export interface RejectedFile {
   file: string;
@@ -49,11 +59,17 @@ export interface Roster {
 export function markingSchemeOf(assignment: Assignment, courseSource: CourseSource): MarkingScheme {
   const { id, title, predictions, format } = assignment;
   const isNamedByTitle = isLessonFile(assignment) && id === idsOfLessonFile(title).assignment;
-  const items = assignment.items.map((item) => {
+  const parse = (item: AssignmentItem): GradedItem => {
     const lesson = lessonOfItem(item, courseSource);
     return { id: item.id, lesson: isNamedByTitle ? { ...lesson, isNamedByTitle } : lesson, predictions, format };
-  });
-  return { id, title, items };
+  };
+  // Holds the newest items first. Versions share those that they have in common.
+  const parsed = new Map(assignment.items.map((item) => [item, parse(item)]));
+  const items = [...parsed.values()];
+  const earlier = assignment.earlier?.map((version) =>
+    version.map((item) => cached(parsed, item, () => withCorrections(parse(item), [...parsed.values()]))),
+  );
+  return { id, title, items, ...(earlier && { earlier }) };
 }
 
 /** Returns the result with its work under the ids of the scheme's items. Throws `BadResult` if it is another's. */
@@ -81,7 +97,9 @@ export async function gradeFile(
   if (text === null) return { file, reason: encodingProblem() };
   try {
     const result = matched(scheme, readResult(text));
-    return { file, result, grade: await gradeResult(scheme.items, result, replay) };
+    const { grade, items } = await gradeByVersion([scheme.items, ...(scheme.earlier ?? [])], result, replay);
+    const isCurrent = items.length === scheme.items.length && items.every((item, at) => item === scheme.items[at]);
+    return { file, result, grade, ...(!isCurrent && { earlierItems: items }) };
   } catch (error) {
     if (error instanceof BadResult) return { file, reason: error.message };
     throw error;
@@ -167,6 +185,7 @@ function remarksOn(student: Student, all: readonly Student[]): Remark[] {
     ...[...grade.items, ...challenges].map(({ failure }) => failure),
   ];
   const notes = [
+    student.graded.earlierItems && t`Graded by the earlier version of the assignment that this student had.`,
     formerNames && t`The name was changed from ${formerNames}.`,
     laterNames && t`Also handed in as ${laterNames}.`,
     others.some(hasSameName) && t`Another result has the same name.`,

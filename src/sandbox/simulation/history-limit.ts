@@ -49,7 +49,7 @@ export class HistoryLimit {
     if (overdue.length > 0)
       this.#stop(
         overdue,
-        t`This command was stopped, because the cluster's history is nearly full. Everything so far is kept, and shorter commands still work. For steady requests, use the background clients, which take no room. Undo frees the room that a command took.`,
+        t`This command was stopped, because the cluster's history is nearly full. Everything so far is kept, and shorter commands still work. For steady requests, use “Clients”, which takes no room. Undo frees the room that a command took.`,
       );
   }
 

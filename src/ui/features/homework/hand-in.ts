@@ -41,7 +41,7 @@ export async function handIn({ assignment: { id: assignmentId }, ...student }: H
   const date = new Date().toISOString();
   const file = `${slugOf(title)}-${slugOf(name)}.result.json`;
   const result = {
-    assignment: { id: assignmentId, title },
+    assignment: { id: assignmentId, title, lessons: assignment.items.map((item) => item.id) },
     id,
     name,
     ...(formerNames.length > 0 && { formerNames }),

@@ -35,16 +35,16 @@ export function HomeworkSection(): JSX.Element | null {
 }
 
 function AssignmentRow({ homework }: { homework: Homework }): JSX.Element {
-  const { assignment, name, others, isOnPlatform } = homework;
+  const { assignment, id, name, others, isOnPlatform } = homework;
   const [isRemoving, setRemoving] = useState(false);
   const { items, grade } = homeworkProgress(homework);
   const { title } = assignment;
   const [done, total] = [items.filter(({ state }) => state === 'done').length, assignment.items.length];
-  const names = [name, ...others.map((other) => other.name)].filter(Boolean).join(', ');
   const details = [name, t`Finished: ${done} of ${total}`, pointsText(grade), originText(homework)];
   const deleteWork = (): void => {
-    removeHomework(assignment.id);
-    const students = [homework, ...others].flatMap(studentIdsOf);
+    setRemoving(false);
+    removeHomework(assignment.id, id);
+    const students = studentIdsOf(homework);
     deleteFilesOf(students);
     void deleteClustersOf(students);
   };
@@ -55,15 +55,18 @@ function AssignmentRow({ homework }: { homework: Homework }): JSX.Element {
         <span className="text-small text-t2">{details.filter(Boolean).join(' · ')}</span>
       </p>
       <Button aria-label={t`Open ${title}`} onClick={() => showHomework(assignment.id)}>{t`Open`}</Button>
-      {!isOnPlatform && (
+      {!isOnPlatform && (name !== '' || others.length === 0) && (
         <RemoveButton
           aria-label={t`Remove ${title}`}
-          onClick={() => (names === '' ? removeHomework(assignment.id) : setRemoving(true))}
+          onClick={() => (name === '' ? removeHomework(assignment.id, id) : setRemoving(true))}
         />
       )}
       {isRemoving && (
         <div role="alert" className="flex w-full flex-wrap items-center gap-2">
-          <p className="flex-1 basis-56">{t`This deletes the work of ${names} on this assignment for good.`}</p>
+          <p className="flex-1 basis-56">
+            {t`This deletes the work of ${name} on this assignment for good.`}{' '}
+            {others.length > 0 && t`The work of the other students stays.`}
+          </p>
           <Button data-destructive variant="danger" onClick={deleteWork}>{t`Delete the work`}</Button>
           <Button onClick={() => setRemoving(false)}>{t`Cancel`}</Button>
         </div>

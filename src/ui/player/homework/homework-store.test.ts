@@ -9,6 +9,7 @@ import {
   changeStudent,
   nameStudent,
   receiveAssignment,
+  removeHomework,
   restoreHomework,
   switchStudent,
   useHomework,
@@ -34,6 +35,7 @@ beforeEach(() => {
   useHomework.setState({ homework: [] });
   vi.stubGlobal('localStorage', {
     getItem: (key: string) => stored.get(key) ?? null,
+    removeItem: (key: string) => stored.delete(key),
     setItem(key: string, value: string) {
       if (isFull) throw new DOMException('full', 'QuotaExceededError');
       stored.set(key, value);
@@ -125,4 +127,18 @@ it('a practice run stays with its student through the entry and the correction o
   expect(isAbsent(owner)).toBe(true);
   switchStudent('week', 'Ada');
   expect(isAbsent(owner)).toBe(false);
+});
+
+it('removes only the work of the current student, and the assignment with the last one', () => {
+  receiveAssignment(assignment, 'link');
+  for (const name of ['Ada', 'Bob']) {
+    switchStudent('week', name);
+    changeStudent('week', current().id, () => ({ items: { own: itemWith({ 0: { answer: [0] } }) } }));
+  }
+  removeHomework('week', current().id);
+  expect(readStudents('week')).toMatchObject([{ name: '' }, { name: 'Ada', items: { own: { work: { 0: {} } } } }]);
+  switchStudent('week', 'Ada');
+  removeHomework('week', current().id);
+  expect(useHomework.getState().homework).toEqual([]);
+  expect([...stored.keys()].filter((key) => key.includes('.homework.'))).toEqual([]);
 });

@@ -6,6 +6,7 @@
 
 import { create } from 'zustand';
 import { type Assignment, nameKey } from '../../../course/grading/assignment.ts';
+import { withoutEarlierVersions } from '../../../course/grading/earlier-versions.ts';
 import type { Result } from '../../../course/grading/result.ts';
 import { setAbsentStudents } from '../../state/cluster-owner.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
@@ -111,7 +112,8 @@ export function changeStudents(assignmentId: string, change: (students: StudentW
 }
 
 /** Adds an assignment, or updates the one with its id. The work on it stays. */
-export function receiveAssignment(assignment: Assignment, origin: string | null): void {
+export function receiveAssignment(received: Assignment, origin: string | null): void {
+  const assignment = withoutEarlierVersions(received);
   const before = findHomework(assignment.id) ?? { ...withStudents([]), isOnPlatform: false, unsaved: allSaved };
   upsertHomework({ ...before, assignment, origin, unsaved: { ...before.unsaved, assignment: !before.isOnPlatform } });
   // This stores the assignment, which is marked as unsaved above.
@@ -166,8 +168,13 @@ export function switchStudent(assignmentId: string, name = ''): void {
   });
 }
 
-/** Deletes an assignment with the work of all its students. */
-export function removeHomework(assignmentId: string): void {
+/** Deletes one student's work. The assignment goes with it, unless somebody else has used it in this browser. */
+export function removeHomework(assignmentId: string, studentId: string): void {
+  const homework = findHomework(assignmentId);
+  if (!homework) return;
+  const others = latestStudents(homework).filter(({ id, name }) => id !== studentId && name !== '');
+  // Nobody is at work afterwards, so that the next visitor does not continue under another's name.
+  if (others.length > 0) return changeStudents(assignmentId, () => [newStudent(), ...others]);
   removeStoredAssignment(assignmentId);
   useHomework.setState(({ homework }) => ({
     homework: homework.filter(({ assignment }) => assignment.id !== assignmentId),

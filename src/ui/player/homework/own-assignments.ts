@@ -7,6 +7,12 @@ import {
   instructionsSchema,
   predictionsSchema,
 } from '../../../course/grading/assignment.ts';
+import {
+  isSameVersion,
+  packVersions,
+  unpackVersions,
+  withoutEarlierVersions,
+} from '../../../course/grading/earlier-versions.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 import { onSettingFromOtherTab, readSetting, writeSetting } from '../../state/settings.ts';
 import { lessonSources } from '../store/course.ts';
@@ -31,9 +37,14 @@ const entrySchema = v.looseObject({
   format: v.nullish(formatSchema),
   items: v.array(v.object({ id: v.string(), source: v.exactOptional(v.string()) })),
   isShared: v.optional(v.boolean()),
+  /** The items have changed since they were last shared. */
+  isEdited: v.optional(v.boolean()),
+  /** The versions that were shared and then edited. After Undo, the current one is among them. */
+  earlier: v.optional(v.object({ versions: v.array(v.array(v.string())), sources: v.record(v.string(), v.string()) })),
   isDeleted: v.optional(v.boolean()),
 });
 type Entry = v.InferOutput<typeof entrySchema>;
+type Version = Assignment['items'];
 
 /** Entries by id. A corrupt value counts as empty. An entry that this version cannot read is kept for another. */
 const storedSchema = v.fallback(v.pipe(v.string(), v.parseJson(), v.record(v.string(), v.unknown())), {});
@@ -44,9 +55,21 @@ let unsaved: Record<string, Entry | undefined> = {};
 /** Reads the storage anew, because another tab may have written to it. */
 const readEntries = (): Record<string, unknown> => ({ ...v.parse(storedSchema, readSetting(STORAGE_KEY)), ...unsaved });
 
+const versionsIn = ({ items, earlier }: Entry): Version[] => (earlier ? unpackVersions(items, earlier) : []);
+
 /** Releases up to 1.3.0 stored no format. */
-function migrate({ id, title, instructions, predictions, format = 1, items }: Entry & { id: string }): Assignment {
-  return { id, title, instructions, predictions, format: format ?? undefined, items };
+function migrate(entry: Entry & { id: string }): Assignment {
+  const { id, title, instructions, predictions, format = 1, items } = entry;
+  const earlier = versionsIn(entry).filter((version) => !isSameVersion(version, items));
+  return {
+    id,
+    title,
+    instructions,
+    predictions,
+    format: format ?? undefined,
+    items,
+    ...(earlier.length > 0 && { earlier }),
+  };
 }
 
 function currentState(): OwnAssignments {
@@ -71,23 +94,47 @@ function writeEntry(id: string, entry: Entry | undefined): void {
   useOwnAssignments.setState(currentState());
 }
 
-function updateEntry(id: string, changes: Partial<Entry>): void {
+function entryOf(id: string): Entry {
   const entry = readEntries()[id];
-  writeEntry(id, { ...(v.is(entrySchema, entry) ? entry : { title: '', items: [] }), ...changes });
+  return v.is(entrySchema, entry) ? entry : { title: '', items: [] };
 }
 
-/** Stores an assignment, replacing the one with the same id. */
-export function saveAssignment({ id, title, instructions, predictions, format, items }: Assignment): void {
+const updateEntry = (id: string, changes: Partial<Entry>): void => writeEntry(id, { ...entryOf(id), ...changes });
+
+/** Stores an assignment, replacing the one with the same id. Every version that was shared is kept. */
+export function saveAssignment({
+  id,
+  title,
+  instructions,
+  predictions,
+  format,
+  items,
+  earlier = [],
+}: Assignment): void {
   void askForPersistentStorage();
-  updateEntry(id, { title, instructions, predictions, format: format ?? null, items: [...items], isDeleted: false });
+  const stored = entryOf(id);
+  const isChanged = !isSameVersion(stored.items, items);
+  const replaced = isChanged && stored.isShared && !stored.isEdited ? [stored.items] : [];
+  const all = [...replaced, ...versionsIn(stored), ...earlier];
+  const distinct = all.filter((version, index) => all.findIndex((one) => isSameVersion(one, version)) === index);
+  updateEntry(id, {
+    title,
+    instructions,
+    predictions,
+    format: format ?? null,
+    items: [...items],
+    earlier: packVersions({ items, earlier: distinct }),
+    isEdited: isChanged || stored.isEdited,
+    isDeleted: false,
+  });
 }
 
-export const markShared = (id: string): void => updateEntry(id, { isShared: true });
+export const markShared = (id: string): void => updateEntry(id, { isShared: true, isEdited: false });
 export const deleteAssignment = (id: string): void => updateEntry(id, { isDeleted: true });
 export const deletePermanently = (id: string): void => writeEntry(id, undefined);
 
-/** Returns the assignment without the Markdown of unchanged course lessons, which the student's page has too. */
+/** Returns the assignment without its earlier versions, and the unchanged course lessons, which a student's page has. */
 export function forSharing(assignment: Assignment): Assignment {
   const items = assignment.items.map((item) => (item.source === lessonSources.get(item.id) ? { id: item.id } : item));
-  return { ...assignment, items };
+  return { ...withoutEarlierVersions(assignment), items };
 }

@@ -107,7 +107,7 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
         <p className="text-small text-t2">{t`A prediction that comes before its explanation earns no points.`}</p>
       )}
       {isShared && (
-        <p className="text-small text-t2">{t`A link or file that you have handed out does not change. Share the assignment again after an edit.`}</p>
+        <p className="text-small text-t2">{t`A link or file that you have handed out does not change. After an edit, share the assignment and download its file again. Each result is graded by its own version.`}</p>
       )}
       {pending && (
         <Dialog title={t`Students may have this assignment already`} onClose={() => setPending(null)} width="w-[560px]">

@@ -51,21 +51,19 @@ test('an edit is warned of if it affects earlier work', () => {
   expect(editWarnings([own(text), incident], [incident, own(text)])).toEqual([]);
   expect(editWarnings([own(text)], [own(text.replace('Some', 'Other'))])).toEqual([]);
   expect(editWarnings([own(text)], [own(challenge)]).join()).toContain('other steps or answers');
-  expect(editWarnings([own(challenge)], [own(challenge.replace('running: 2', 'running: 3'))]).join()).toContain(
-    'may fail',
-  );
+  expect(editWarnings([own(challenge)], [own(challenge.replace('running: 2', 'running: 3'))])).toEqual([]);
   expect(editWarnings([own(text)], [incident])).toEqual([
-    expect.stringContaining('Work on “Mine” will no longer count'),
+    expect.stringContaining('Work on “Mine” counts only for'),
     expect.stringContaining('do not get “Troubleshooting 18”'),
   ]);
 });
 
-test('another right answer regrades earlier results, and reordered answers void them', () => {
+test('another right answer regrades earlier results, and reordered answers leave them', () => {
   const asking = (answers: string) => [own(`${text}\n\`\`\`predict\nquestion: Q\nanswers: [${answers}]\n\`\`\`\n`)];
   const before = asking('{ say: A, right: true, feedback: F }, { say: B }');
   const warning = (answers: string): string => editWarnings(before, asking(answers)).join();
   expect(warning('{ say: A }, { say: B, right: true, feedback: F }')).toContain('graded by the new ones');
-  expect(warning('{ say: B, right: true, feedback: F }, { say: A }')).toContain('will not count');
+  expect(warning('{ say: B, right: true, feedback: F }, { say: A }')).toContain('keep their scores');
 });
 
 test("an earlier release's assignment is no longer one once it gets its first failure test", () => {

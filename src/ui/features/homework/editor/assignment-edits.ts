@@ -94,19 +94,20 @@ export function editWarnings(before: readonly AssignmentItem[], after: readonly 
     const previous = before.find(({ id }) => id === item.id);
     return itemWarning(previous, item) ?? [];
   });
-  return [...removed.map(({ title }) => t`Work on “${title}” will no longer count.`), ...changeWarnings];
+  return [
+    ...removed.map(({ title }) => t`Work on “${title}” counts only for students who hand in the earlier version.`),
+    ...changeWarnings,
+  ];
 }
 
 function itemWarning(before: AssignmentItem | undefined, after: AssignmentItem): string | null {
   if (before && before.source === after.source) return null;
   const { title, lesson } = parsedItemOf(after);
-  if (!before) return t`Students with the earlier link or file do not get “${title}”, and earn no points for it.`;
+  if (!before) return t`Students with the earlier link or file do not get “${title}”, and are graded without it.`;
   const earlierLesson = parsedItemOf(before).lesson;
   if (!lesson || !earlierLesson || !isSameLayout(layoutOf(lesson), withoutRightAnswers(layoutOf(earlierLesson))))
-    return t`“${title}” now has other steps or answers, so work on the earlier version will not count.`;
+    return t`“${title}” now has other steps or answers, so students who open the new version begin it anew. Results of the earlier version keep their scores.`;
   if (!isSameLayout(layoutOf(lesson), layoutOf(earlierLesson)))
     return t`“${title}” now has other right answers. Results are graded by the new ones, and students who open the new version begin it anew.`;
-  return gradedSteps(lesson).length > 0
-    ? t`Exercises are replayed against the new version of “${title}”. If its cluster or goals changed, earlier work may fail.`
-    : null;
+  return null;
 }

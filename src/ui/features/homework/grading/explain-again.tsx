@@ -21,22 +21,21 @@ const COLLAPSED_COUNT = 2;
 export function ExplainAgain({ scheme, rows }: { scheme: MarkingScheme; rows: readonly RosterRow[] }): JSX.Element {
   const [showsAll, setShowsAll] = useState(false);
   const headingId = useId();
-  const [questions, goals] = useMemo(() => {
-    const grades = rows.map(({ grade }) => grade);
-    return [missedQuestions(scheme, grades), missedGoals(scheme, grades)] as const;
-  }, [scheme, rows]);
+  const [questions, goals] = useMemo(
+    () => [missedQuestions(scheme, rows), missedGoals(scheme, rows)] as const,
+    [scheme, rows],
+  );
   const limit = showsAll ? undefined : COLLAPSED_COUNT;
   const count = questions.length + goals.length;
-  const lessonOf = (item: string): Lesson => scheme.items.find(({ id }) => id === item)!.lesson;
   return (
     <section aria-labelledby={headingId} className={`${card} grid grid-cols-1 gap-4 px-[18px] py-3.5`}>
       <h3 id={headingId} className="-mb-2 text-heading font-[650]">{t`What to explain again`}</h3>
       {count === 0 && <p className="text-t2">{t`No answer was wrong, and no recording missed a goal.`}</p>}
-      {questions.slice(0, limit).map((one) => (
-        <MissedQuestionChart key={`${one.item} ${one.step}`} question={one} lesson={lessonOf(one.item)} />
+      {[...questions.slice(0, limit).entries()].map(([index, one]) => (
+        <MissedQuestionChart key={index} question={one} />
       ))}
-      {goals.slice(0, limit).map((one) => (
-        <MissedGoalSummary key={`${one.item} ${one.step} ${one.text}`} goal={one} lesson={lessonOf(one.item)} />
+      {[...goals.slice(0, limit).entries()].map(([index, one]) => (
+        <MissedGoalSummary key={index} goal={one} />
       ))}
       {Math.max(questions.length, goals.length) > COLLAPSED_COUNT && (
         <Button className="justify-self-start" onClick={() => setShowsAll(!showsAll)}>
@@ -47,8 +46,8 @@ export function ExplainAgain({ scheme, rows }: { scheme: MarkingScheme; rows: re
   );
 }
 
-function MissedQuestionChart({ question, lesson }: { question: MissedQuestion; lesson: Lesson }): JSX.Element {
-  const { step, missed, answers } = question;
+function MissedQuestionChart({ question }: { question: MissedQuestion }): JSX.Element {
+  const { lesson, step, missed, answers } = question;
   const maxVotes = Math.max(1, ...answers.map(({ chosen }) => chosen));
   const maxWrongVotes = Math.max(...answers.map(({ chosen, isRight }) => (isRight ? 0 : chosen)));
   return (
@@ -72,7 +71,7 @@ function MissedQuestionChart({ question, lesson }: { question: MissedQuestion; l
   );
 }
 
-function MissedGoalSummary({ goal: { text, missed, saw }, lesson }: { goal: MissedGoal; lesson: Lesson }): JSX.Element {
+function MissedGoalSummary({ goal: { lesson, text, missed, saw } }: { goal: MissedGoal }): JSX.Element {
   return (
     <Missed heading={<StaticText text={t`Goal: ${text}`} />} lesson={lesson} missed={missed}>
       {saw && (

@@ -6,7 +6,7 @@ import type { JSX, ReactNode } from 'react';
 import { i18n } from '#i18n';
 import { correctAnswers, type Lesson } from '../../../../course/format/lesson.ts';
 import type { QuestionGrade } from '../../../../course/grading/grade.ts';
-import type { GradedResult, MarkingScheme } from '../../../../course/grading/roster.ts';
+import { type GradedResult, gradedItemsOf, type MarkingScheme } from '../../../../course/grading/roster.ts';
 import { POINTS } from '../../../../course/grading/score.ts';
 import { type CauseId, causes } from '../../../../course/incidents/causes.ts';
 import { isIncident } from '../../../../course/incidents/incident.ts';
@@ -23,7 +23,7 @@ export function StudentDetails({ scheme, row }: { scheme: MarkingScheme; row: Gr
   const date = new Date(result.date).toLocaleString(i18n.locale, { dateStyle: 'medium', timeStyle: 'short' });
   return (
     <div className="grid grid-cols-1 gap-4 text-body">
-      {scheme.items.map(({ id, lesson }, index) => {
+      {gradedItemsOf(scheme, row).map(({ id, lesson }, index) => {
         const item = grade.items[index]!;
         return (
           <section key={id} aria-label={lesson.title} className="grid grid-cols-1 gap-1.5">

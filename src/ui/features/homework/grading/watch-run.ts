@@ -4,7 +4,7 @@ import type { Lesson } from '../../../../course/format/lesson.ts';
 import { challengeOf } from '../../../../course/grading/challenge.ts';
 import type { ChallengeGrade } from '../../../../course/grading/grade.ts';
 import type { Result } from '../../../../course/grading/result.ts';
-import type { GradedResult, MarkingScheme } from '../../../../course/grading/roster.ts';
+import { type GradedResult, gradedItemsOf, type MarkingScheme } from '../../../../course/grading/roster.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import { openSession } from '../../../actions/share-link.ts';
 import { seekTo, setPlaying } from '../../../actions/time-control.ts';
@@ -40,8 +40,9 @@ interface WatchedRunState {
 
 export const useWatchedRun = create<WatchedRunState>()(() => ({ opening: null, watched: null, commands: [] }));
 
-export function runsOf({ items }: MarkingScheme, { result, grade }: GradedResult): StudentRun[] {
-  return items.flatMap(({ id, lesson }, index) =>
+export function runsOf(scheme: MarkingScheme, row: GradedResult): StudentRun[] {
+  const { result, grade } = row;
+  return gradedItemsOf(scheme, row).flatMap(({ id, lesson }, index) =>
     grade.items[index]!.challenges.map((challenge) => ({ result, item: id, lesson, grade: challenge })),
   );
 }

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { strFromU8, strToU8, zipSync } from 'fflate';
 import type { Assignment, CourseSource } from '../../../../course/grading/assignment.ts';
 import { readAssignment, writeAssignment } from '../../../../course/grading/assignment-file.ts';
+import { withoutEarlierVersions } from '../../../../course/grading/earlier-versions.ts';
 import { PACKAGE_MARK } from '../../../state/is-scorm-package.ts';
 import { LAUNCH_FILE, writeManifest } from './manifest.ts';
 import { ASSIGNMENT_FILE, PASS_MARK } from './packaged-assignment.ts';
@@ -23,7 +24,7 @@ export function buildPackage(
   masteryScore: number | null,
 ): Uint8Array<ArrayBuffer> {
   const items = assignment.items.map(({ id, source = courseSource(id) }) => ({ id, ...(source && { source }) }));
-  const text = writeAssignment({ ...assignment, items });
+  const text = writeAssignment({ ...withoutEarlierVersions(assignment), items });
   // This only validates: the package must open the assignment without the lessons of the course.
   readAssignment(text, () => undefined);
   const { [WEB_MANIFEST]: _, ...appFiles } = page;
