@@ -348,4 +348,6 @@ test('work that was left offline reaches the platform at the next launch of that
   await Activity.enter(page, ADA);
   await expect.poll(() => core(ADA).score).toBe('20,0,100');
   await expect.poll(kept).toEqual([]);
+  // The page has logged the commit that failed while it closed.
+  expect(swarm.errors.splice(0).filter((error) => !error.includes('LMSCommit: 101'))).toEqual([]);
 });

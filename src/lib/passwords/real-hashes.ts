@@ -1,4 +1,5 @@
 /** Checks a password against a hash that a real tool has made. */
+/// <reference path="./unix-crypt-td-js.d.ts" />
 import { sha1 } from '@noble/hashes/legacy.js';
 import { compareSync } from 'bcryptjs';
 import desCrypt from 'unix-crypt-td-js';
