@@ -10,6 +10,7 @@ import { escapeHtml } from '../../lib/escape-html.ts';
 import { type Call, callingServer, nodeError, type Replies, type Reply, type Step } from '../servers/calling-server.ts';
 import { sqlAnswerOf, sqlRequest } from '../servers/database.ts';
 import { html, json, page, pathOf, secretVariable, variable } from '../servers/http-server.ts';
+import { NODE, standIn } from '../servers/stand-in.ts';
 import { quote } from '../sql/data.ts';
 import { blogSourceOf } from './recognition.ts';
 import { errorLine, submittedFields } from './web-page.ts';
@@ -37,7 +38,7 @@ const published = callingServer({
   handle,
 });
 
-export const blog: Program = { ...published, yieldsTo: [] };
+export const blog: Program = { ...published, yieldsTo: [NODE, standIn.name] };
 
 function handle(context: ProgramContext, incoming: IncomingRequest, { db, newest }: Replies): Step {
   const { request } = incoming;
