@@ -143,7 +143,7 @@ module.exports = {
       name: 'ui-runs-no-simulation',
       severity: 'error',
       from: { path: '^src/ui/', pathNot: '\\.test\\.tsx?$' },
-      to: { path: '^src/(course/(trials|challenges|playtest)|stacks/(failure-test|import))/' },
+      to: { path: '^src/(course/(trials|challenges|playtest|recording)|stacks/(failure-test|import))/' },
     },
     {
       name: 'watch-does-not-import-the-engine',

@@ -24,7 +24,8 @@ async function openAsStudent(browser: Browser, link: string): Promise<LessonColu
 async function playStep(swarm: SwarmPage, region: Locator): Promise<void> {
   for (const move of await region.locator('[data-move]').all()) {
     await move.click();
-    while ((await move.getAttribute('aria-busy')) === 'true') await swarm.advance(2);
+    await expect(move).toBeDisabled();
+    while (await move.isDisabled()) await swarm.advance(1);
   }
 }
 
@@ -82,10 +83,14 @@ test('a lecture becomes a lesson that ends the same way for a student', async ({
   };
   await expectStep('web scales to 8');
   await playStep(student.swarm, student.region);
-  // The student's own command is taken back, and so is skipping a chapter.
+  // Time stands still after a chapter.
+  await expect(student.swarm.page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  // The student's own command is taken back, and a chapter that is skipped is played unseen.
   await type(student.swarm, 'node2', 'docker service rm web', 2);
+  await expect(student.region).toContainText("You are on your own branch. Next returns to the class's recording.");
   await student.button('Next').click();
   await expectStep('node1 loses power');
+  await expect(student.region).toContainText("You are back on the class's recording.");
   await expect(student.swarm.view('Raft')).toHaveAttribute('aria-selected', 'true');
   await expect(student.region).toContainText('Watch the timers.');
   await student.button('Next').click();

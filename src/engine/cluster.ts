@@ -22,7 +22,6 @@ import type { NodeRejection } from '../protocol/reasons.ts';
 import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import type { RequestHistory } from '../protocol/request-history.ts';
 import type { RequestRef, TypedRequest } from '../protocol/request-story.ts';
-import type { SlotWatcher } from '../protocol/slot-course.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import type { RequestCount } from '../protocol/story.ts';
@@ -608,19 +607,9 @@ export class Cluster {
     return this.kernel.decisions.isSteered;
   }
 
-  /** True while those are the decisions of a kept lesson. */
-  get isSteeredByLesson(): boolean {
-    return this.kernel.decisions.isLesson;
-  }
-
   /** Returns the decisions that have made the ids which these words abbreviate. */
   decisionsBehind(words: readonly string[]): Decisions {
     return decisionsBehind(this.state.kernel.seed, this.decisions(), words);
-  }
-
-  /** Tells `watcher` what becomes of each slot from now on. A copy has no watcher. */
-  watchSlots(watcher: SlotWatcher): void {
-    this.kernel.decisions.watcher = watcher;
   }
 
   /** Repeats the decisions of a saved run from now on; null ends that. */

@@ -47,7 +47,7 @@ import type { LessonProblem } from './lesson-problem.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
 import { pageNoteSchema } from './page-note-schema.ts';
 import type { Repeatable } from './repeatable.ts';
-import type { ReplayReport } from './replay.ts';
+import type { ReplayDifference, ReplayReport } from './replay.ts';
 import type { RequestRef, TypedRequest } from './request-story.ts';
 import type { CommandTrace } from './sheet-trial.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -375,6 +375,20 @@ export const CALLS = {
   'replay-lecture': call({ run: text, plan: typed<ReplayPlan>(v.looseObject({})) }).answers<{
     replay: LectureReplay | null;
   }>(),
+  /**
+   * Puts the cluster, which the page has just loaded from a lecture's start, on that lecture's `Recording`. The worker
+   * then posts `recording`. `differences` say how it will end otherwise than it was recorded.
+   */
+  'open-recording': call({ recording: anyObject }).answers<{ differences: ReplayDifference[] }>(),
+  /**
+   * Plays the lines before this one at top speed, and pauses. With `skipsIdle`, that is at this line's time. Answers false
+   * if the cluster is no longer on the recording, or is past that point.
+   */
+  'reach-line': call({ line: nonNegative, skipsIdle: flag }).answers<{ isReached: boolean }>(),
+  /** Reaches a line and begins it. `until` is the time up to which it is watched, or null if it cannot be reached. */
+  'begin-line': call({ line: nonNegative }).answers<{ until: Micros | null }>(),
+  /** Begins the student's own branch, as any action of theirs does. */
+  'leave-recording': call({}),
   'cancel-playtest': call({ run: text }).answers<{ wasRunning: boolean }>(),
   /** Repeats an experiment of the latest failure test in a branch of the cluster, and plays it. */
   'watch-experiment': call({ id: text }),

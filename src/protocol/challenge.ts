@@ -24,6 +24,8 @@ export interface ChallengeReplay {
   /** The number of hints that the seal confirms, or null if it confirms none. */
   hints: number | null;
   seed: number;
+  /** The version of the engine that the recording states. */
+  engine: number;
   /** The event hash that the recording states. No two students reach the same. */
   hash: string;
   /** The student's command lines, oldest first. */

@@ -5,8 +5,28 @@ import type { AskedNote, ShownNote } from './lecture-note.ts';
 import type { Decisions } from './replay.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** Where the lesson starts: a named scenario, or a saved session that has the decisions inside. */
-export type Opening = ({ start: string; decisions: Decisions } | { moment: string }) & {
+/** The elections and placements of a lecture's recording, and the ids that its commands mention. */
+export interface RecordedDecisions {
+  /** The version of the engine that makes them by itself. Any other is steered. */
+  engine?: number;
+  decisions: Decisions;
+}
+
+/** How a line of a recording has ended: with a command's exit status, or as any other action does. */
+export type LineOutcome = number | 'done' | 'refused';
+
+/** Where the page's cluster stands in a lecture's recording. */
+export interface RecordingState {
+  /** The index of the next line. */
+  next: number;
+  /** An action of the student's own has begun a branch. */
+  hasLeft: boolean;
+  /** By the index of the line. */
+  outcomes: Readonly<Record<number, LineOutcome>>;
+}
+
+/** Where the lesson starts: a named scenario, or a saved session. */
+export type Opening = ({ start: string } | { moment: string }) & {
   /** The moves that the page made by itself when it opened the cluster. */
   setup?: readonly string[];
 };
@@ -47,6 +67,8 @@ export interface LectureChapter {
   /** The time of its first action, or of the one that a What if is about. */
   at: Micros;
   moves: readonly string[];
+  /** The class's time of each move. The wait after an action has none, nor has a false start. */
+  times: readonly (Micros | null)[];
   /** Those of its commands that failed in class. */
   failing: readonly string[];
   shown: ShownNote | null;
@@ -54,18 +76,19 @@ export interface LectureChapter {
   /** The page that the Browser showed. */
   url?: string | undefined;
   asked?: AskedNote;
-  /** The services that it creates, by their names in the decisions (`slot-course.ts`). */
-  creates?: readonly string[];
   /** The class's cluster at its end. Null if it changed nothing there. */
   end: ClusterState | null;
 }
 
 export interface Lecture {
   opening: Opening;
+  /** Those of the class. */
+  decisions: Decisions;
   chapters: readonly LectureChapter[];
   /** The number of commands, clicks and faults. */
   actions: number;
   end: ClusterState;
+  endsAt: Micros;
   /** The services whose tasks still keep failing at the end. Their state is a matter of the moment, and is not compared. */
   unsteady: readonly string[];
   /** As for a shared link. */
@@ -74,11 +97,13 @@ export interface Lecture {
 }
 
 /** A chapter to replay. An exercise and a prediction get goals. */
-export interface ChapterPlan extends Pick<LectureChapter, 'moves' | 'failing' | 'end'> {
+export interface ChapterPlan extends Pick<LectureChapter, 'moves' | 'times' | 'failing' | 'end'> {
   form: 'plain' | 'prediction' | 'exercise';
 }
 
-export interface ReplayPlan extends Pick<Lecture, 'opening' | 'end' | 'unsteady'> {
+export interface ReplayPlan extends Pick<Lecture, 'opening' | 'decisions' | 'end' | 'endsAt' | 'unsteady'> {
+  /** It has the class's changes to the cluster, and no others. */
+  isAsInClass: boolean;
   chapters: readonly ChapterPlan[];
 }
 
@@ -100,6 +125,8 @@ export interface TriedGoals {
 }
 
 export interface ReplayedChapter {
+  /** Its moves with their times, as the lesson has them. */
+  lines: readonly string[];
   commands: readonly { host: string; command: string; output: readonly string[] }[];
   /** The moments whose captions sum the chapter up: the end of each of its stories, or else a single one. */
   recaps: readonly Snapshot[];
@@ -122,15 +149,11 @@ export type LectureDifference = { chapter: number } & (
   | StateDifference
 );
 
-/** How the lesson ends for a student who takes a long time before this chapter. */
-export type PauseDifference = { chapter: number } & StateDifference;
-
 export interface LectureReplay extends Pick<Lecture, 'unsteady'> {
   /** The whole run, as the part of a link that follows `#s=`. */
   link: string;
   chapters: readonly ReplayedChapter[];
   /** Null if it ends as the class did. */
   difference: LectureDifference | null;
-  /** Null if no pause changes the end, or it differs anyway. */
-  afterPause: PauseDifference | null;
+  recorded: RecordedDecisions;
 }

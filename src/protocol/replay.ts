@@ -9,13 +9,10 @@ export type Decisions = Record<string, Record<string, (number | string)[]>>;
 
 /**
  * Topics that are not random streams. `leader`: by host, the milliseconds at which it won. `placement`: by slot, the
- * hosts of its tasks. `succession`: under `leaders`, the winners in order, and under `down N` the hosts
- * that were Down when the Nth of them took over. Only a kept lesson has that.
+ * hosts of its tasks.
  */
 export const LEADER = 'leader';
 export const PLACEMENT = 'placement';
-export const SUCCESSION = 'succession';
-export const DOWN_AT = 'down ';
 
 /** The state of a cluster that a user sees. Values are in Docker's own words, such as `ready active manager`. */
 export interface Summary {

@@ -12,6 +12,7 @@ import type { EventId, Micros, TraceEvent } from './events.ts';
 import type { FailureTestProgress } from './failure-test.ts';
 import type { ShownMessages } from './highlight.ts';
 import type { LeftOut } from './import.ts';
+import type { RecordingState } from './kept-lecture.ts';
 import type { OutageSpan } from './outage-span.ts';
 import type { Preview } from './preview.ts';
 import type { ReplayProgress } from './replay.ts';
@@ -269,6 +270,7 @@ export type WorkerMessage =
   | { type: 'stopped'; condition: string; event: TraceEvent }
   /** Code that the worker needs could not be downloaded, or has now arrived. */
   | { type: 'waiting-for-code'; isWaiting: boolean }
+  | { type: 'recording'; state: RecordingState }
   /** The comparison has ended. */
   | { type: 'compare-over' }
   /** The result of a command line that was mirrored to the other side. */

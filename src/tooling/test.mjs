@@ -42,7 +42,7 @@ const CHECKS = {
   ],
   lint: ['node_modules/@biomejs/biome/bin/biome', 'check', '.'],
   'folder cycles': ['src/tooling/run.mjs', 'src/testing/lint/check-folders.ts'],
-  'image names': ['src/tooling/run.mjs', 'src/testing/lint/check-image-names.ts'],
+  'image names': ['src/tooling/run.mjs', 'src/testing/lint/check-engine.ts'],
 };
 
 /** @type {Tally[]} */

@@ -116,6 +116,7 @@ export class Challenges {
       match: isExact ? 'exact' : mismatch,
       hints: possibleHintCounts.find((count) => sealOf(saved.hash, count) === recording.seal) ?? null,
       seed: takeover.seed,
+      engine: saved.outcome?.engine ?? 1,
       hash: saved.hash,
       commands: saved.inputs
         .slice(takeoverIndexIn(saved.inputs))

@@ -1,23 +1,21 @@
 /** Builds the cluster that a graded challenge starts from. The same challenge always gives the same cluster. */
 
-import type { EarlierRules } from '../../protocol/earlier-rules.ts';
-import type { Decisions } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
-import { startAmbientClients } from '../../sandbox/history/ambient-clients.ts';
-import { TimeTravel } from '../../sandbox/history/time-travel.ts';
-import { replaySavedSession } from '../../sandbox/replay/replay-session.ts';
+import { createYield } from '../../sandbox/copy/trial.ts';
 import type { OnProgress } from '../../sandbox/replay/slices.ts';
-import { decodeLink } from '../../sandbox/saved/decode-link.ts';
-import { withEarlierRules } from '../../sandbox/saved/migrate-session.ts';
-import { readSavedFiles } from '../../sandbox/saved/read-saved-files.ts';
 import type { SavedFiles } from '../../sandbox/saved/saved-files.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
-import type { RecordedInput, SessionInput } from '../../sandbox/simulation/recording.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import type { WorldCheckpoint } from '../../sandbox/simulation/world.ts';
 import { type Step, solutionOf } from '../format/lesson.ts';
 import { isVisitorsMove, type Move, parseMove } from '../format/move.ts';
+import type { Recording } from '../format/recording.ts';
 import type { Challenge } from '../grading/challenge.ts';
+import { type OpenedRecording, openRecording } from '../recording/open-recording.ts';
+import { RecordingPlayer } from '../recording/recording-player.ts';
+import { timeRecording } from '../recording/time-recording.ts';
+import { type AsRecorded, openCluster } from '../trials/open-cluster.ts';
 import { TrialPlayer } from '../trials/trials.ts';
 
 export interface PreparedChallenge {
@@ -26,13 +24,6 @@ export interface PreparedChallenge {
   inputs: readonly RecordedInput[];
   checkpoint: WorldCheckpoint;
   files: SavedFiles;
-}
-
-/** How a recorded run came about. */
-interface AsRecorded {
-  earlier?: EarlierRules;
-  /** Its ids, elections and placements. */
-  decisions?: Decisions | undefined;
 }
 
 /** Virtual seconds that an earlier step's goals may take after its solution. The lesson then goes on without them. */
@@ -45,42 +36,47 @@ export async function prepareChallenge(
   onProgress: OnProgress,
   recorded: AsRecorded = {},
 ): Promise<PreparedChallenge> {
+  const { lecture, earlier } = challenge;
+  const { start, travel, sandbox } = await (lecture
+    ? playLecture(lecture, earlier.length, platform, onProgress, recorded)
+    : playSolutions(challenge, platform, onProgress, recorded));
+  const { world, recording } = travel.branch;
+  recording.apply(world, { kind: 'abandon' });
+  return { start, inputs: recording.inputs, checkpoint: world.checkpoint(), files: sandbox.runner.changedFiles() };
+}
+
+async function playSolutions(
+  challenge: Challenge,
+  platform: SandboxPlatform,
+  onProgress: OnProgress,
+  recorded: AsRecorded,
+): Promise<OpenedRecording> {
   const { start, travel, files } = await openCluster(challenge, platform, onProgress, recorded);
   const { world, recording } = travel.branch;
-  const recordInput = (input: SessionInput): void => recording.note(world, input);
-  const sandbox = sandboxOf(world, start, files, platform, recordInput);
+  const sandbox = sandboxOf(world, start, files, platform, (input) => recording.note(world, input));
   const player = new EarlierStepPlayer(sandbox);
   for (const text of challenge.setup ?? []) await player.playIfPossible(parseMove(text));
   for (const step of challenge.earlier) await player.solve(step);
   player.watch({ title: '', text: [] });
   for (const text of challenge.step.run ?? []) await player.playIfPossible(parseMove(text));
-  recording.apply(world, { kind: 'abandon' });
-  return { start, inputs: recording.inputs, checkpoint: world.checkpoint(), files: sandbox.runner.changedFiles() };
+  return { start, travel, sandbox };
 }
 
-/** Builds the cluster that a lesson's setup starts from. */
-export async function openCluster(
-  { start: scenario, moment }: Pick<Challenge, 'start' | 'moment'>,
+/** The lecture's steering ends where the student takes over. That of a student's own run replaces it, and goes on. */
+async function playLecture(
+  lecture: Recording,
+  step: number,
   platform: SandboxPlatform,
   onProgress: OnProgress,
-  { earlier = [], decisions }: AsRecorded = {},
-): Promise<{ start: Start; travel: TimeTravel; files: SavedFiles }> {
-  if (moment === undefined) {
-    const start = { ...scenario, ...(decisions && { decisions }) };
-    const travel = new TimeTravel(start, platform.createWorld({ ...start, earlier }));
-    startAmbientClients(travel);
-    return { start, travel, files: {} };
-  }
-  // Only the history that led to the saved moment is needed.
-  const { branches: _branches, branch: _branch, ...session } = await decodeLink(moment);
-  const { start, travel, world } = await replaySavedSession(
-    withEarlierRules(session, earlier),
-    platform,
-    onProgress,
-    earlier,
-  );
-  travel.branch.recording.apply(world, { kind: 'abandon' });
-  return { start, travel, files: readSavedFiles(session.files) };
+  recorded: AsRecorded,
+): Promise<OpenedRecording> {
+  const yieldIfDue = createYield(platform);
+  const { lines, steering } = await timeRecording(lecture, platform, yieldIfDue, recorded.earlier);
+  const opened = await openRecording(lecture, recorded.decisions ?? steering, platform, onProgress, recorded);
+  await new RecordingPlayer(opened.sandbox, lines, yieldIfDue).openStep(step);
+  const { world, recording } = opened.travel.branch;
+  if (world.isSteered && !recorded.decisions) recording.apply(world, { kind: 'steer', decisions: null });
+  return opened;
 }
 
 /**

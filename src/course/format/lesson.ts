@@ -4,6 +4,8 @@
  * goals counts. A move is one action (`move.ts`).
  */
 
+import type { RecordedDecisions } from '../../protocol/kept-lecture.ts';
+import type { Decisions } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { Inquiry } from '../../protocol/what-if.ts';
 import { type Block, plainText } from './blocks.ts';
@@ -40,8 +42,11 @@ export interface Lesson {
   /** Actions that run before the first step. */
   setup?: readonly string[];
   view?: LessonView;
-  /** Each step builds on all that the earlier ones have done. A kept lecture is such a lesson. */
+  /** Its actions are a recording on the clock of a class (`recording.ts`). */
   isLecture?: true;
+  recorded?: RecordedDecisions;
+  /** The `decisions` of a lecture that 2.0.0 kept. Only `migrateLecture` reads them. */
+  formerDecisions?: Decisions;
   /** Like `hide` in every step. */
   hide?: readonly PagePart[];
   steps: readonly Step[];

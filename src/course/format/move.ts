@@ -4,6 +4,7 @@
  */
 
 import { plural, t } from '@lingui/core/macro';
+import type { Micros } from '../../protocol/events.ts';
 import { readFault } from '../../protocol/fault-syntax.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
@@ -11,12 +12,13 @@ import { faultLabel } from './fault-text.ts';
 
 /** Placeholders for the swarm's join tokens, which are filled in when the command runs. */
 export const joinTokens = { '{{worker-token}}': 'Worker', '{{manager-token}}': 'Manager' } as const;
+export const tokenMark = (role: string): string => `{{${role.toLowerCase()}-token}}`;
 
 export const MAX_WAIT_SECONDS = 3600;
 const MAX_PORT = 65_535;
 export const MAX_CLIENT_RATE = 100;
 
-export type Move =
+type Action =
   | { kind: 'command'; host: string; command: string }
   | { kind: 'fault'; fault: Fault; words: string }
   | { kind: 'wait'; seconds: number }
@@ -25,6 +27,9 @@ export type Move =
   /** Sets the requests per second of the background clients. With `visitors`, they use the application as people do. */
   | { kind: 'clients'; perSecond: number; visitors?: true };
 
+/** `at` is its time on the clock of a lecture's class. */
+export type Move = Action & { at?: Micros };
+
 export type ClientsMove = Extract<Move, { kind: 'clients' }>;
 
 /** Matches a host's name, or a placeholder for one. */
@@ -32,11 +37,23 @@ const HOST = /[\w-]+|\{\{(?:leader|follower|host:[\w.-]+)\}\}/.source;
 const REQUEST = new RegExp(`^request (${HOST}):([1-9]\\d*)$`);
 const COMMAND = new RegExp(`^(${HOST}): (.+)$`, 's');
 
+/** Six digits are more than a week. */
+const TIME = /^@(\d{1,6}(?:\.\d{1,6})?) +/;
+
 /**
  * Parses `node1: docker node ls`, `!power-off node1`, `wait 30`, `request node1:80`, `clients 2` or `visitors 2`, or
- * else throws.
+ * else throws. Each can begin with a time, such as `@12.5`.
  */
 export function parseMove(text: string): Move {
+  const [prefix = '', seconds] = TIME.exec(text) ?? [];
+  return { ...parseAction(text.slice(prefix.length)), ...(seconds && { at: Math.round(Number(seconds) * 1e6) }) };
+}
+
+/** Puts a time, if there is one, before the text of a move. */
+export const withTime = (text: string, at?: Micros | null): string =>
+  typeof at === 'number' ? `@${at / 1e6} ${text}` : text;
+
+function parseAction(text: string): Action {
   const seconds = /^wait (\d+(?:\.\d{1,6})?)$/.exec(text)?.[1];
   if (seconds) return { kind: 'wait', seconds: Number(seconds) };
   const [, who, rate] = /^(clients|visitors) (\d+)$/.exec(text) ?? [];

@@ -6,6 +6,7 @@
 import { deepEqual } from '../../lib/deep-equal.ts';
 import { type Check, mapLeaves } from '../format/check.ts';
 import type { Lesson, Step } from '../format/lesson.ts';
+import { type Recording, recordingOf } from '../format/recording.ts';
 import { INCIDENT_STEPS, isIncident } from '../incidents/incident.ts';
 
 /** One graded step with all that precedes it. It is plain data, so that it can be sent to the worker. */
@@ -13,6 +14,8 @@ export interface Challenge extends Pick<Lesson, 'start' | 'moment' | 'setup'> {
   /** The steps before it. Their solutions are played, and then the step's own `run`. */
   earlier: readonly Step[];
   step: Step;
+  /** In a lecture, this is played up to the step's moment instead. */
+  lecture?: Recording;
   /** The most hints that the student can ask for. */
   hints: number;
   /** No earlier version of the engine can have played it, whatever a recording states. */
@@ -35,6 +38,7 @@ export function challengeOf(lesson: Lesson, index: number): Challenge {
     setup,
     earlier: isIncident(lesson) ? [] : steps.slice(0, index),
     step: steps[index]!,
+    ...(lesson.isLecture && { lecture: recordingOf(lesson) }),
     hints: stepsWithHints.reduce((sum, { clues = [] }) => sum + clues.length, 0),
   };
 }

@@ -42,6 +42,8 @@ export interface ChallengeGrade {
   replay?: ChallengeReplay;
   /** Only today's failure test fails the run, and the file says that it passed. `trusted`: the file's word counts. */
   disputedTest?: 'trusted' | 'overruled';
+  /** The exercise is of a lecture that 2.0.0 kept. Today's replay misses its goals, and the file's word counts. */
+  isTrustedLecture?: true;
   failure?: string;
 }
 
@@ -195,10 +197,22 @@ async function replayedChallenge(
   if (typeof replay === 'string')
     return { ...challengeGrade(lesson, step, submitted, 'unreadable', claimed), failure: replay };
   // If the hint count was edited, the seal does not match and every hint counts, so editing gains nothing.
-  const hints = replay.isSolved ? (replay.hints ?? challenge.hints) : claimed;
-  const grade = challengeGrade(lesson, step, submitted, replay.isSolved ? 'passed' : 'unmet', hints);
+  const isTrusted = !replay.isSolved && submitted.work[step]?.solved && isOfFormerLecture(lesson, recording, replay);
+  const isPassed = replay.isSolved || isTrusted;
+  const hints = isPassed ? (replay.hints ?? challenge.hints) : claimed;
+  const grade = challengeGrade(lesson, step, submitted, isPassed ? 'passed' : 'unmet', hints);
+  if (isTrusted && grade.state === 'passed') return { ...grade, replay, isTrustedLecture: true };
   const failsOnlyTest = typeof untested === 'object' && untested?.isSolved && grade.state !== 'shown';
   return { ...grade, replay, ...(failsOnlyTest && { disputedTest: format === 1 ? 'trusted' : 'overruled' }) };
+}
+
+/** The last version of the engine that played a lecture on the student's clock. */
+const FORMER_LECTURE_ENGINE = 16;
+
+/** Such an exercise began in a cluster that no longer comes about. A result can be forged, so the lesson must be as old. */
+function isOfFormerLecture(lesson: Lesson, { metAt }: ChallengeRecording, { engine, match }: ChallengeReplay): boolean {
+  const isFormer = lesson.isLecture === true && !lesson.recorded;
+  return isFormer && engine <= FORMER_LECTURE_ENGINE && match === 'adapted' && metAt !== undefined;
 }
 
 function challengeGrade(

@@ -193,6 +193,8 @@ function remarksOn(student: Student, all: readonly Student[]): Remark[] {
       t`Only today's failure test fails this work. Releases up to 1.3.0 had a laxer one, which counts only for an assignment with “swarmscopeAssignment: 1”.`,
     challenges.some(({ disputedTest }) => disputedTest === 'trusted') &&
       t`Today's failure test fails this work. The assignment is of an earlier release, so that verdict was taken from the file.`,
+    challenges.some(({ isTrustedLecture }) => isTrustedLecture) &&
+      t`The replay misses the goals of an exercise. Its lecture was kept by an earlier release and now plays differently, so that verdict was taken from the file.`,
     replays.some(({ match }) => match === 'adapted') &&
       t`Made with another version of Swarmscope or of a lesson, so the replay is approximate.`,
   ];

@@ -14,7 +14,7 @@ import { parentOf } from '../../shell/os/paths.ts';
 import { HOME } from '../../shell/shell.ts';
 import { requestCommand } from '../../stacks/recreate/request-command.ts';
 import { toLessonFault } from '../format/fault-text.ts';
-import { isMove, MAX_CLIENT_RATE } from '../format/move.ts';
+import { isMove, MAX_CLIENT_RATE, tokenMark } from '../format/move.ts';
 import type { LectureAction, TypedLine } from './lecture-actions.ts';
 import { withKeys } from './typed-keys.ts';
 
@@ -53,6 +53,9 @@ export function writeAction(action: LectureAction, world: World, nextAt: Micros)
 
 function writeLine(line: TypedLine & { at: Micros }, world: World, nextAt: Micros): Written {
   const { host, at, end } = line;
+  // A button creates a machine at once, whereas the command that it shows takes time that the class did not leave.
+  const created = line.inputs.find((one) => one.kind === 'fault' && one.fault.kind === 'machine-create');
+  if (created && end?.at === at) return { move: null, until: at, ...writeInput(created, world) };
   const command = withKeys(withTokenPlaceholders(line.command, host, world), end?.stdin ?? '');
   // A command that switches off its own host ends as if it had been interrupted.
   const isLastWord = line.inputs.some(
@@ -72,7 +75,7 @@ function writeLine(line: TypedLine & { at: Micros }, world: World, nextAt: Micro
 function withTokenPlaceholders(command: string, host: string, world: World): string {
   if (!command.includes('SWMTKN-')) return command;
   const tokens = world.directory(host).filter(({ kind }) => kind === 'token');
-  return tokens.reduce((text, { id, name }) => text.replaceAll(id, `{{${name.toLowerCase()}-token}}`), command);
+  return tokens.reduce((text, { id, name }) => text.replaceAll(id, tokenMark(name)), command);
 }
 
 function saveCommand(path: string, text: string): string {

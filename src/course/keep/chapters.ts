@@ -1,4 +1,4 @@
-/** Groups the class's actions into chapters, and puts in the waits that their stories need. */
+/** Groups the class's actions into chapters, and says for how long each is watched. */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';
 import type { FalseStart, LectureChapter, Topic } from '../../protocol/kept-lecture.ts';
@@ -9,9 +9,9 @@ import { SECOND } from '../../sandbox/copy/trial.ts';
 import { isChange } from '../../sandbox/history/action-log.ts';
 import { INTERRUPTED } from '../../shell/os/exit-status.ts';
 import { MAX_WAIT_SECONDS } from '../format/move.ts';
-import { COMMAND_SECONDS } from '../trials/move-player.ts';
+import { GLANCE, onClock } from '../recording/line-times.ts';
 import type { Observed } from './class-run.ts';
-import { BEFORE_ANY_ACTION, inputsOf, type LectureAction, type Remarks } from './lecture-actions.ts';
+import { BEFORE_ANY_ACTION, inputsOf, type Remarks } from './lecture-actions.ts';
 import { commandTitle, requestSubject, type Subject, subjectOf } from './subject.ts';
 
 /** These prepare the next action. Any other command that changes nothing looks at the result of the last one. */
@@ -31,33 +31,9 @@ interface Group {
   after: LectureChapter[];
 }
 
-/** An action of the lesson, with the seconds that it waits afterwards, and those that it leaves out of the class's gap. */
-export interface TimedAction extends Pick<Observed, 'action' | 'move' | 'url'> {
-  /** A command's status in class, if it ran to its end. */
-  exit: number | undefined;
-  wait: number;
-  spare: number;
-}
-
-/** The seconds to add to the wait after an action (`needed-waits.ts`). */
-export type Waits = ReadonlyMap<LectureAction, number>;
-
-export function chaptersOf(all: readonly Observed[], remarks: Remarks, waits: Waits = new Map()): LectureChapter[] {
+export function chaptersOf(all: readonly Observed[], remarks: Remarks): LectureChapter[] {
   const { leading, groups } = grouped(all, remarks);
-  return [...leading, ...groups.flatMap((group) => [chapterOf(group, remarks, waits), ...group.after])];
-}
-
-export function timedActionsOf(all: readonly Observed[], remarks: Remarks): TimedAction[] {
-  return grouped(all, remarks).groups.flatMap(({ members }) =>
-    members.map((member) => {
-      const { action, move, url, nextAt, isHeld, isOvertaken } = member;
-      const wait = storySeconds(member, member === members.at(-1));
-      const gap = Math.min(MAX_WAIT_SECONDS, Math.round((nextAt - endOf(member)) / SECOND));
-      const end = action.is === 'line' && action.end?.at === member.until ? action.end : undefined;
-      const spare = isHeld || isOvertaken ? 0 : Math.max(0, gap - wait);
-      return { action, move, ...(url && { url }), exit: end?.exit, wait, spare };
-    }),
-  );
+  return [...leading, ...groups.flatMap((group) => [chapterOf(group, remarks), ...group.after])];
 }
 
 function grouped(all: readonly Observed[], remarks: Remarks): { leading: LectureChapter[]; groups: Group[] } {
@@ -126,7 +102,9 @@ const isSameSlider = (one: Observed, next: Observed): boolean =>
 
 /** The button that creates a service also starts clients for the first published port. */
 const comesWithService = ({ move, action }: Observed, before: Observed): boolean =>
-  move === `clients ${DEFAULT_CLIENT_RATE}` && before.creates.length > 0 && action.at - before.until < 5 * SECOND;
+  move === `clients ${DEFAULT_CLIENT_RATE}` &&
+  before.events.some(({ kind }) => kind === 'service.created') &&
+  action.at - before.until < 5 * SECOND;
 
 const hasFailed = ({ action }: Observed): boolean =>
   action.is === 'line' && ![undefined, 0, INTERRUPTED].includes(action.end?.exit);
@@ -155,6 +133,7 @@ function falseStartChapter(observed: Observed, topic: FalseStart): LectureChapte
     topic,
     at: observed.action.at,
     moves,
+    times: moves.map(() => null),
     failing: topic === 'failed' ? moves : [],
     shown: null,
     end: null,
@@ -175,6 +154,7 @@ function questionChapter(asked: AskedNote): LectureChapter {
     topic: 'what-if',
     at: asked.actedAt,
     moves: [],
+    times: [],
     failing: [],
     shown: null,
     asked,
@@ -202,7 +182,10 @@ function continues({ subject, names, members, isReviewed, after }: Group, next: 
   return !isReviewed && (SERIES.includes(next.topic) || members.at(-1)!.isOvertaken || members.at(-1)!.isHeld);
 }
 
-function chapterOf({ subject, names, members, follows }: Group, { shown }: Remarks, waits: Waits): LectureChapter {
+function chapterOf({ subject, names, members, follows }: Group, { shown }: Remarks): LectureChapter {
+  const visit = members.findLast(({ url }) => url);
+  // The lesson's Browser opens the page when the class's did.
+  const lines = members.flatMap((one) => linesOf(one === visit ? { ...one, move: one.move ?? 'wait 0' } : one));
   const [first, last] = [members[0]!, members.at(-1)!];
   const midway = (first.action.at + Math.max(last.until, last.activeUntil)) / 2;
   const { at: _at, ...view } = shown.findLast(({ at }) => at <= Math.max(midway, first.action.at)) ?? { at: 0 };
@@ -210,40 +193,25 @@ function chapterOf({ subject, names, members, follows }: Group, { shown }: Remar
     title: subject?.title([...names], last.nodes) ?? commandTitle(first),
     topic: subject?.topic ?? 'other',
     at: first.action.at,
-    moves: members.flatMap((member) => [member.move ?? [], waitAfter(member, member === last, waits)].flat()),
+    moves: lines.map(([move]) => move),
+    times: lines.map(([, at]) => at),
     failing: members.flatMap((member) =>
       hasFailed(member) || member.move?.includes(': timeout ') ? member.move! : [],
     ),
     shown: 'is' in view ? view : null,
     follows,
-    url: members.findLast(({ url }) => url)?.url,
+    url: visit?.url,
     end: last.end,
-    creates: members.flatMap(({ creates }) => creates),
   };
 }
 
-/** Effects within this time of a command's end need no wait. */
-const AT_ONCE: Micros = 50_000;
-
-function waitAfter(observed: Observed, endsChapter: boolean, waits: Waits): string[] {
-  const seconds = storySeconds(observed, endsChapter) + (waits.get(observed.action) ?? 0);
-  // A scene lets time pass at the end of a step that does not say otherwise.
-  return seconds > 0 || (observed.isHeld && endsChapter) ? [`wait ${seconds}`] : [];
-}
-
-const endOf = ({ action, until }: Observed): Micros => Math.min(until, action.at + COMMAND_SECONDS * SECOND);
-
-/**
- * An action that came in the middle of a story comes at the same point again. Otherwise the teacher's talking is left
- * out, and the wait has a margin, because timers run differently in each replay.
- */
-function storySeconds(observed: Observed, endsChapter: boolean): number {
-  const { activeUntil, nextAt, isOvertaken, isHeld } = observed;
-  if (isHeld) return 0;
-  const from = endOf(observed);
-  const limited = (seconds: number): number => Math.min(MAX_WAIT_SECONDS, seconds);
-  if (isOvertaken) return limited(Math.max(endsChapter ? 1 : 0, Math.round((nextAt - from) / SECOND)));
-  if (activeUntil - from < AT_ONCE) return 0;
-  const seconds = (activeUntil - from) / SECOND;
-  return limited(seconds < 1.5 ? 2 : Math.ceil((seconds + Math.min(6, seconds / 2)) / 5) * 5);
+/** An action is watched until its command and its story have ended. The teacher's talking after that is skipped. */
+function linesOf({ move, action, until, activeUntil, isHeld }: Observed): [move: string, at: Micros | null][] {
+  if (move === null) return [];
+  const busy = Math.max(until, activeUntil) - action.at;
+  const line: [string, Micros] = [move, onClock(action.at)];
+  if (isHeld || busy < GLANCE / 2) return [line];
+  // Round numbers keep a link short.
+  const seconds = busy < 1.5 * SECOND ? 2 : Math.ceil((busy / SECOND + 1) / 5) * 5;
+  return [line, [`wait ${Math.min(MAX_WAIT_SECONDS, seconds)}`, null]];
 }

@@ -1,8 +1,6 @@
 /** Plays the class's history again, and observes what each action has done, and how long that took. */
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { ClusterState } from '../../protocol/kept-lecture.ts';
-import type { Decisions } from '../../protocol/replay.ts';
-import { generationName } from '../../protocol/slot-course.ts';
 import { SECOND } from '../../sandbox/copy/trial.ts';
 import { positionOf, type SavedSession } from '../../sandbox/saved/saved-session.ts';
 import { Replayer } from '../../sandbox/simulation/recording.ts';
@@ -11,14 +9,11 @@ import { concernsStories, diagnose, noteEvents } from '../../sandbox/simulation/
 import { type Written, writeAction } from './action-move.ts';
 import { clusterStateOf } from './cluster-state.ts';
 import type { LectureAction } from './lecture-actions.ts';
-import { followSlots } from './slot-courses.ts';
 
 /** An action, and the time until the next one. */
 export interface Observed extends Written {
   action: LectureAction;
   events: TraceEvent[];
-  /** The services that it has created, as `generationName` calls them. */
-  creates: string[];
   /** The last time at which a story was under way, or the cluster changed. */
   activeUntil: Micros;
   /** A story was still under way when the next action came. */
@@ -34,7 +29,6 @@ export interface ClassRun {
   observed: Observed[];
   /** The services whose tasks still keep failing at the end. */
   unsteady: string[];
-  placement: Decisions[string];
 }
 
 /** The events that are worth waiting for. */
@@ -56,8 +50,6 @@ export async function observeClass(
 ): Promise<ClassRun> {
   const replayer = new Replayer(world, session.inputs);
   const observed: Observed[] = [];
-  const courses = followSlots(world);
-  const removals = new Map<string, number>();
   let isTelling = false;
 
   const observe = (): void => {
@@ -68,14 +60,7 @@ export async function observeClass(
     const changes = events.filter(
       ({ kind }) => CHANGE.test(kind) || /^(network|secret|config|node|cluster)\./.test(kind),
     );
-    for (const event of changes) {
-      current.events.push(event);
-      if (event.kind !== 'service.created' && event.kind !== 'service.removed') continue;
-      const { name } = event.data;
-      const earlier = removals.get(name) ?? 0;
-      if (event.kind === 'service.removed') removals.set(name, earlier + 1);
-      else current.creates.push(generationName(name, earlier));
-    }
+    for (const event of changes) current.events.push(event);
     const changedAt = changes.findLast(({ kind }) => CHANGE.test(kind))?.at ?? 0;
     if (isTelling || changedAt < current.until + UNTOLD_TIME)
       current.activeUntil = Math.max(current.activeUntil, changedAt);
@@ -105,7 +90,7 @@ export async function observeClass(
     close();
     const written = writeAction(action, world, actions[number + 1]?.at ?? session.at);
     const open = { isOvertaken: false, isHeld: false, nextAt: at, end: {}, nodes: 0 };
-    observed.push({ ...written, ...open, action, events: [], creates: [], activeUntil: at });
+    observed.push({ ...written, ...open, action, events: [], activeUntil: at });
   }
   await playWhile(session.at - 1);
   replayer.playToPosition(positionOf(session));
@@ -114,5 +99,5 @@ export async function observeClass(
   if (!world.snapshot().raftHold) await playWhile(session.at + AFTERMATH, isActive);
   close();
   const loops = diagnose(world, world.snapshot()).findings.filter(({ code }) => code === 'crash-loop');
-  return { observed, unsteady: loops.map(({ subject }) => subject.name), placement: courses() };
+  return { observed, unsteady: loops.map(({ subject }) => subject.name) };
 }

@@ -1,9 +1,7 @@
 /** A kept lecture as the teacher edits it. Each change returns a new draft. */
 import { t } from '@lingui/core/macro';
-import type { Lecture, LectureChapter, Opening, ReplayPlan, Topic } from '../../protocol/kept-lecture.ts';
+import type { Lecture, LectureChapter, ReplayPlan, Topic } from '../../protocol/kept-lecture.ts';
 import type { AskedNote } from '../../protocol/lecture-note.ts';
-import { PLACEMENT } from '../../protocol/replay.ts';
-import { courseName, generationName, partsOfCourse } from '../../protocol/slot-course.ts';
 import { moveLabel, parseMove } from '../format/move.ts';
 import type { KeptChapter } from './write-lesson.ts';
 import { wrongAnswersToQuestion } from './wrong-answers.ts';
@@ -37,27 +35,26 @@ export function draftOf({ chapters }: Lecture, title: string): Draft {
 
 export const tickedOf = ({ chapters }: Draft): DraftChapter[] => chapters.filter(({ isTicked }) => isTicked);
 
-/** A service whose creation is unticked leaves its nodes out, so that a later one of its name does not get them. */
-export function openingOf({ opening }: Lecture, { chapters }: Draft): Opening {
-  const omitted = new Set(chapters.flatMap(({ isTicked, creates = [] }) => (isTicked ? [] : creates)));
-  if (omitted.size === 0 || 'moment' in opening) return opening;
-  const courses = Object.entries(opening.decisions[PLACEMENT] ?? {}).flatMap(([name, course]) => {
-    const { service, earlier, slot } = partsOfCourse(name);
-    const isKept = Array.from({ length: earlier + 1 }, (_, index) => !omitted.has(generationName(service, index)));
-    return isKept.pop() ? [[courseName({ service, earlier: isKept.filter(Boolean).length, slot }), course]] : [];
-  });
-  return { ...opening, decisions: { ...opening.decisions, [PLACEMENT]: Object.fromEntries(courses) } };
-}
+/** The chapters of these topics only look at the cluster. */
+const LOOKS: readonly Topic[] = ['request', 'browse', 'what-if'];
 
 export function planOf(lecture: Lecture, draft: Draft): ReplayPlan {
-  const { end, unsteady } = lecture;
-  const chapters = tickedOf(draft).map(({ moves, failing, end, form, asked }) => ({
+  const { opening, decisions, end, endsAt, unsteady } = lecture;
+  const ticked = tickedOf(draft);
+  const chapters = ticked.map(({ moves, times, failing, end, form, asked }) => ({
     moves,
+    times,
     failing,
     end,
     form: asked ? 'plain' : form,
   }));
-  return { opening: openingOf(lecture, draft), end, unsteady, chapters };
+  const actionsOf = ({ moves, times }: LectureChapter): string[] =>
+    moves.flatMap((move, index) => (times[index] === null ? [] : `${times[index]} ${move}`));
+  const kept = new Set(ticked.flatMap(actionsOf));
+  const isAsInClass =
+    lecture.chapters.every((one) => LOOKS.includes(one.topic) || actionsOf(one).every((action) => kept.has(action))) &&
+    ticked.every(({ topic }) => topic !== 'undone');
+  return { opening, decisions, end, endsAt, unsteady, chapters, isAsInClass };
 }
 
 export function withChapter(draft: Draft, key: number, change: Partial<DraftChapter>): Draft {
@@ -78,8 +75,8 @@ export function joinedWithEarlier(draft: Draft, key: number): Draft {
   if (!earlier || !later) return draft;
   const joined = withChapter(draft, earlier.key, {
     moves: [...earlier.moves, ...later.moves],
+    times: [...earlier.times, ...later.times],
     failing: [...earlier.failing, ...later.failing],
-    creates: [...(earlier.creates ?? []), ...(later.creates ?? [])],
     words: [earlier.words, later.words].filter(Boolean).join('\n\n'),
     follows: earlier.follows || later.follows,
     url: later.url ?? earlier.url,

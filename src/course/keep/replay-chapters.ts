@@ -1,5 +1,6 @@
-/** Plays a kept lesson in a new cluster, as a student's page would, and compares it with the class. */
+/** Records a kept lesson: plays its lines in a new cluster, as a student's page does, and compares that with the class. */
 import { t } from '@lingui/core/macro';
+import { ENGINE_VERSION } from '../../protocol/earlier-rules.ts';
 import type {
   ChapterPlan,
   ClusterState,
@@ -10,117 +11,141 @@ import type {
 } from '../../protocol/kept-lecture.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { firstTriggerOf } from '../../protocol/story.ts';
-import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { saveSession } from '../../sandbox/saved/saved-branches.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
-import { openCluster } from '../challenges/prepare-challenge.ts';
-import { buttonsOf } from '../format/lesson.ts';
 import { readMarkdownLesson } from '../format/markdown/read-markdown.ts';
-import { type Move, parseMove } from '../format/move.ts';
+import { withTime } from '../format/move.ts';
+import { recordingOf, stretchOf } from '../format/recording.ts';
 import { StepPlayer } from '../playtest/step-player.ts';
-import { ImpossibleMove } from '../trials/move-player.ts';
+import { openRecording } from '../recording/open-recording.ts';
+import { RecordingPlayer } from '../recording/recording-player.ts';
 import { isMessage } from '../trials/trials.ts';
 import { clusterStateOf, differingNames, stateDifference } from './cluster-state.ts';
+import { decisionsToKeep } from './decisions-to-keep.ts';
 import { tryGoals } from './try-goals.ts';
-import { changedByPause, firstPauseDifference } from './try-pauses.ts';
 import { writeBareLesson } from './write-lesson.ts';
 
-/** The interval at which a wait looks for the story's recap. */
-const LOOK_SECONDS = 2;
-
 interface Played extends ReplayedChapter {
+  /** The cluster before the next chapter's first action, where the class's is compared. */
   end: ClusterState;
   /** The first move that has failed, although it worked in class. */
   failure?: { move: string; message: string };
 }
 
-/** Throws `BadLesson` if the chapters are more than a lesson can hold. */
+/**
+ * The lines lack the class's false starts, and their times are rounded. If that decides a race the other way, the lesson
+ * is steered as on another engine. Throws `BadLesson` if the chapters are more than a lesson can hold.
+ */
 export async function replayChapters(
   plan: ReplayPlan,
   platform: SandboxPlatform,
   yieldIfDue: () => Promise<void>,
 ): Promise<LectureReplay> {
-  // The moves are played as they are read back, so that the replay also tries the Markdown.
-  const lesson = readMarkdownLesson(writeBareLesson(plan), '');
-  const { start, travel, files } = await openCluster(lesson, platform, () => {});
-  const { world, recording } = travel.branch;
-  world.observer = null;
-  const player = new ChapterPlayer(
-    sandboxOf(world, start, files, platform, (input) => recording.note(world, input)),
-    yieldIfDue,
-  );
-  for (const text of lesson.setup ?? []) await player.playIfPossible(parseMove(text));
-  const played: Played[] = [];
-  const paused: (StepPlayer | null)[] = [];
-  for (const [index, chapter] of plan.chapters.entries()) {
-    paused.push(index > 0 ? await changedByPause(player) : null);
-    const before = chapter.form === 'plain' ? null : player.fork();
-    const result = await player.playChapter(buttonsOf(lesson.steps[index]!), chapter);
-    if (before) result.tried = await tryGoals(before, world, chapter.moves, chapter.form === 'exercise');
-    played.push(result);
+  const unaided = await record(plan, false, platform, yieldIfDue);
+  if (!unaided.difference || !plan.isAsInClass) return unaided;
+  const steered = await record(plan, true, platform, yieldIfDue);
+  return steered.difference ? unaided : steered;
+}
+
+async function record(
+  plan: ReplayPlan,
+  isSteered: boolean,
+  platform: SandboxPlatform,
+  yieldIfDue: () => Promise<void>,
+): Promise<LectureReplay> {
+  const { opening, decisions, unsteady, chapters } = plan;
+  const lines = chapters.map(({ moves, times }) => moves.map((move, index) => withTime(move, times[index])));
+  // The lines are played as they are read back, so that the replay also tries the Markdown.
+  const recording = recordingOf(readMarkdownLesson(writeBareLesson(opening, { decisions }, lines), ''));
+  const steering = isSteered ? recording.recorded!.decisions : null;
+  const { start, travel, sandbox } = await openRecording(recording, steering, platform);
+  const { world } = sandbox;
+  const player = new ChapterPlayer(sandbox, recording.lines, yieldIfDue);
+  const seen: Omit<Played, 'lines' | 'commands'>[] = [];
+  await player.openStep(0);
+  for (const [index, { form, moves }] of chapters.entries()) {
+    const before = form === 'plain' ? null : new StepPlayer(sandbox, yieldIfDue).fork();
+    const watched = await player.watchChapter(index);
+    const tried = before && (await tryGoals(before, world, moves, form === 'exercise'));
+    await player.openStep(index + 1);
+    seen.push({ ...watched, ...(tried && { tried }), end: clusterStateOf(world) });
   }
-  const difference = firstDifference(plan, played);
-  const ends = played.map(({ end }) => end);
+  // No story tells of some changes, such as the end of a container's script. The lesson then skips to the class's end.
+  const endsLate = plan.isAsInClass && differingNames(plan.end, seen.at(-1)!.end, unsteady).length > 0;
+  if (endsLate) {
+    await player.passUntil(plan.endsAt);
+    seen.at(-1)!.end = clusterStateOf(world);
+  }
+  const link = await encodeLink(saveSession(start, travel));
+  const moves = chapters.flatMap((chapter) => chapter.moves);
+  const recorded = isSteered
+    ? { decisions }
+    : { engine: ENGINE_VERSION, decisions: decisionsToKeep(world, moves, unsteady) };
+  await player.awaitLast();
+  // A command may end during a later chapter.
+  const played = seen.map((one, index) => ({ ...one, ...player.resultsOf(index, chapters[index]!) }));
+  const last = played.findLast((one) => one.lines.length > 0);
+  if (endsLate && last) last.lines = [...last.lines, withTime('wait 0', plan.endsAt)];
   return {
-    link: await encodeLink(saveSession(start, travel)),
+    link,
     chapters: played.map(({ end: _end, failure: _failure, ...chapter }) => chapter),
-    difference,
-    afterPause: difference ? null : await firstPauseDifference(paused, lesson.steps, ends, plan),
-    unsteady: plan.unsteady,
+    difference: firstDifference(plan, played),
+    unsteady,
+    recorded,
   };
 }
 
-class ChapterPlayer extends StepPlayer {
-  async playChapter(moves: readonly Move[], plan: ChapterPlan): Promise<Played> {
+class ChapterPlayer extends RecordingPlayer {
+  /** Called after each slice of time while a line is watched. */
+  #look: (() => void) | null = null;
+
+  async watchChapter(step: number): Promise<Pick<Played, 'recaps' | 'began' | 'ended'>> {
     const began = this.#position;
-    const commands: ReplayedChapter['commands'][number][] = [];
     /** By the event that began the story. */
     const stories = new Map<number, Snapshot>();
     let afterRequest: Snapshot | undefined;
-    let failure: Played['failure'];
     const look = (): void => {
       const moment = this.#diagnosed(began.at);
       const { story, typedRequest } = moment;
       if (story && story.startedAt >= began.at) stories.set(firstTriggerOf(story), moment);
       if (typedRequest && typedRequest !== afterRequest?.typedRequest) afterRequest = moment;
     };
-    for (const [index, move] of moves.entries()) {
-      if (move.kind === 'wait') {
-        for (let left = move.seconds; left > 0; left -= LOOK_SECONDS)
-          await this.pass(Math.min(left, LOOK_SECONDS)).then(look);
-        continue;
-      }
-      const message = await this.#perform(move, commands);
-      const written = plan.moves[index]!;
-      if (message !== null && !plan.failing.includes(written)) failure ??= { move: written, message };
-      look();
+    for (const { end } = stretchOf(this, step); this.next < end; this.#look = null) {
+      await this.reachNext();
+      this.#look = look;
+      await this.playUpTo(this.next + 1);
     }
     const told = [...stories.values()].map(({ typedRequest: _request, ...moment }) => moment);
-    const end = clusterStateOf(this.world);
     return {
-      commands,
       recaps: told.length > 0 ? told : [afterRequest ?? this.#diagnosed(began.at)],
       began,
       ended: this.#position,
-      end,
-      ...(failure && { failure }),
     };
   }
 
-  /** Returns why the move has failed, or null. */
-  async #perform(move: Move, commands: ReplayedChapter['commands'][number][]): Promise<string | null> {
-    try {
-      const result = await this.play(move);
-      if (!result || move.kind !== 'command') return null;
-      commands.push({ host: move.host, command: move.command, output: result.screen });
-      const { exit } = result;
-      return exit === 0 || result.timedOut ? null : (result.screen.findLast(isMessage) ?? t`Exit status ${exit}`);
-    } catch (error) {
-      if (error instanceof ImpossibleMove) return error.message;
-      throw error;
-    }
+  resultsOf(step: number, { moves, failing }: ChapterPlan): Pick<Played, 'lines' | 'commands' | 'failure'> {
+    const { first } = stretchOf(this, step);
+    const results = moves.map((written, index) => ({
+      written,
+      move: this.lines[first + index]!.move,
+      ...this.ends.get(first + index),
+    }));
+    const [failure] = results.flatMap(({ written, outcome = 0, screen = [], timedOut }) => {
+      if (outcome === 0 || outcome === 'done' || timedOut || failing.includes(written)) return [];
+      const exit = outcome;
+      return { move: written, message: screen.findLast(isMessage) ?? t`Exit status ${exit}` };
+    });
+    return {
+      lines: results.map(({ written, move }) => withTime(written, move.at)),
+      commands: results.flatMap(({ move, outcome, screen = [] }) =>
+        move.kind === 'command' && outcome !== 'refused'
+          ? { host: move.host, command: move.command, output: screen }
+          : [],
+      ),
+      ...(failure && { failure }),
+    };
   }
 
   /** The snapshot as the page gets it, with the chapter's latest request. */
@@ -131,9 +156,9 @@ class ChapterPlayer extends StepPlayer {
     return { ...snapshot, ...diagnosis, ...(typedRequest && typedRequest.ref.sentAt >= since && { typedRequest }) };
   }
 
-  /** No goals are watched here, so the snapshots in between can be saved. */
   protected override observe(): void {
-    this.world.takeEvents();
+    super.observe();
+    this.#look?.();
   }
 
   get #position(): ReplayedChapter['began'] {

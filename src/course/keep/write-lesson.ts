@@ -1,10 +1,10 @@
 /** Writes a kept lecture in the Markdown format of lessons. */
 import { t } from '@lingui/core/macro';
-import type { LectureChapter, Opening, ReplayedChapter } from '../../protocol/kept-lecture.ts';
+import type { LectureChapter, Opening, RecordedDecisions, ReplayedChapter } from '../../protocol/kept-lecture.ts';
 import type { AskedNote, ShownNote } from '../../protocol/lecture-note.ts';
 import { MANAGERS_TABLE } from '../../protocol/what-if.ts';
 import { splitCode } from '../format/blocks.ts';
-import { writeDecisions } from '../format/markdown/decisions.ts';
+import { writeRecorded } from '../format/markdown/decisions.ts';
 import { OUTPUT, RECAP_MARK } from '../format/markdown/derived-parts.ts';
 import { actionLines, fenced, oneLine, paragraph, tabNameOf, yaml } from '../format/markdown/write-markdown.ts';
 import { type Layer, type RequestedLayers, SWITCHED_LAYERS } from '../format/page-parts.ts';
@@ -25,7 +25,7 @@ export interface KeptChapter extends LectureChapter {
 }
 
 /** A chapter's result in the replay. `recap` is the caption's headline and its second line. */
-export interface ChapterResult extends Pick<ReplayedChapter, 'commands' | 'tried' | 'recaps' | 'began'> {
+export interface ChapterResult extends Pick<ReplayedChapter, 'lines' | 'commands' | 'tried' | 'recaps' | 'began'> {
   recap: readonly [lead: string, rest: string];
 }
 
@@ -33,6 +33,7 @@ export interface KeptLesson {
   id: string;
   title: string;
   opening: Opening;
+  recorded: RecordedDecisions;
   chapters: readonly (readonly [KeptChapter, ChapterResult])[];
 }
 
@@ -44,25 +45,26 @@ const MAX_OUTPUT_WIDTH = 200;
 const name = (text: string): string => oneLine(text).slice(0, MAX_NAME);
 const document = (front: object, parts: readonly string[]): string =>
   `${[`---\n${yaml({ swarmscopeLesson: 2, ...front })}\n---`, ...parts].join('\n\n')}\n`;
-const startOf = (opening: Opening): object =>
-  'moment' in opening ? opening : { start: opening.start, decisions: writeDecisions(opening.decisions) };
+const startOf = (opening: Opening, recorded: RecordedDecisions): object => ({
+  lecture: true,
+  ...('moment' in opening ? { moment: opening.moment } : { start: opening.start }),
+  recording: writeRecorded(recorded),
+});
 const actions = (block: string, moves: readonly string[]): string[] =>
   moves.length > 0 ? [fenced(block, actionLines(moves))] : [];
 const setupOf = ({ setup = [] }: Opening): string[] => actions('setup', setup);
 
-/** Only the start and the moves. */
-export function writeBareLesson({
-  opening,
-  chapters,
-}: {
-  opening: Opening;
-  chapters: readonly Pick<LectureChapter, 'moves'>[];
-}): string {
-  const steps = chapters.flatMap(({ moves }) => ['## -', ...actions('do', moves)]);
-  return document({ title: '-', ...startOf(opening) }, [...setupOf(opening), ...steps]);
+/** Only the start, and the lines of each chapter. */
+export function writeBareLesson(
+  opening: Opening,
+  recorded: RecordedDecisions,
+  chapters: readonly (readonly string[])[],
+): string {
+  const steps = chapters.flatMap((lines) => ['## -', ...actions('do', lines)]);
+  return document({ title: '-', ...startOf(opening, recorded) }, [...setupOf(opening), ...steps]);
 }
 
-export function writeKeptLesson({ id, title, opening, chapters }: KeptLesson): string {
+export function writeKeptLesson({ id, title, opening, recorded, chapters }: KeptLesson): string {
   let view = 'cluster';
   const steps = chapters.flatMap(([chapter, result], index) => {
     const before = view;
@@ -72,7 +74,7 @@ export function writeKeptLesson({ id, title, opening, chapters }: KeptLesson): s
     const heading = isRepeated ? t`What would have happened?` : name(chapter.title) || t`Step ${index + 1}`;
     return [`## ${heading}`, ...(settings ? [fenced('step', settings)] : []), ...bodyOf(chapter, result)];
   });
-  return document({ id, title: name(title) || t`Untitled lesson`, lecture: true, ...startOf(opening) }, [
+  return document({ id, title: name(title) || t`Untitled lesson`, ...startOf(opening, recorded) }, [
     ...setupOf(opening),
     ...steps,
   ]);
@@ -102,8 +104,8 @@ export function layersOf(shown: ShownNote | null): RequestedLayers {
 }
 
 function bodyOf(chapter: KeptChapter, result: ChapterResult): string[] {
-  const { form, moves, asked } = chapter;
-  const { recap, commands, tried } = result;
+  const { form, asked } = chapter;
+  const { lines, recap, commands, tried } = result;
   const prediction = { ...chapter.prediction, wrong: wrongAnswersOf(chapter, result) };
   const words = paragraphsOf(chapter.words).map(prose);
   const goals = tried && tried.fault === null ? [fenced('goals', yaml(tried.goals))] : [];
@@ -121,19 +123,19 @@ function bodyOf(chapter: KeptChapter, result: ChapterResult): string[] {
         : prose(asked.answer.join(' ')),
     ];
   if (form === 'prediction')
-    return [...words, predict(prediction, answerOf(result)), ...actions('do', moves), ...goals];
+    return [...words, predict(prediction, answerOf(result)), ...actions('do', lines), ...goals];
   if (form === 'exercise')
     return [
       ...(words.length > 0 ? words : [t`Meet the goals with commands of your own.`]),
       ...actions('do', tried?.preparation ?? []),
       ...goals,
       ...(tried?.hints.length ? [fenced('hints', yaml(tried.hints))] : []),
-      ...actions('solution', [...(tried?.preparation ?? []), ...moves]),
+      ...actions('solution', [...(tried?.preparation ?? []), ...lines]),
     ];
   const summary = recap.join(' ').trim();
   return [
     ...words,
-    ...actions('do', moves),
+    ...actions('do', lines),
     ...(summary ? [`${RECAP_MARK}\n${prose(summary)}`] : []),
     ...outputOf(commands),
   ];

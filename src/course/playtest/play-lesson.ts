@@ -3,12 +3,16 @@ import { t } from '@lingui/core/macro';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { Cancelled, createYield } from '../../sandbox/copy/trial.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
-import { openCluster } from '../challenges/prepare-challenge.ts';
 import { type Lesson, type Step, solutionOf } from '../format/lesson.ts';
 import type { ActionBlock, StepPart } from '../format/markdown/part-line.ts';
 import { type Move, parseMove } from '../format/move.ts';
 import { violationText } from '../format/puzzle-rules.ts';
+import { isChapter, recordingOf } from '../format/recording.ts';
+import { openRecording } from '../recording/open-recording.ts';
+import { RecordingPlayer } from '../recording/recording-player.ts';
+import { timeRecording } from '../recording/time-recording.ts';
 import { ImpossibleMove } from '../trials/move-player.ts';
+import { openCluster } from '../trials/open-cluster.ts';
 import { isMessage } from '../trials/trials.ts';
 import { StepPlayer } from './step-player.ts';
 
@@ -47,6 +51,7 @@ export async function playLesson(
   const onProgress = (): void => {
     if (isCancelled?.()) throw new Cancelled();
   };
+  if (lesson.isLecture) return playLecture(lesson, mode, platform, createYield(platform, isCancelled));
   const { start, travel, files } = await openCluster(lesson, platform, onProgress);
   const player = new StepPlayer(
     sandboxOf(travel.branch.world, start, files, platform),
@@ -64,6 +69,39 @@ export async function playLesson(
     problems.push(...[...solutionProblems, ...wrongProblems].map((problem) => ({ ...problem, step: index })));
   }
   return { problems: unlessIntended(problems), log: mode === 'wrong' ? wrongLog : player.log };
+}
+
+/** The steps follow the recording, whose pace no student changes. What a student solves is tried on a copy. */
+async function playLecture(
+  lesson: Lesson,
+  mode: PlayMode,
+  platform: SandboxPlatform,
+  yieldIfDue: () => Promise<void>,
+): Promise<PlayResult> {
+  const recording = recordingOf(lesson);
+  const { lines, steering } = await timeRecording(recording, platform, yieldIfDue);
+  const { sandbox } = await openRecording(recording, steering, platform);
+  const player = new RecordingPlayer(sandbox, lines, yieldIfDue);
+  const problems: PlayResult['problems'] = [];
+  for (const [index, written] of lesson.steps.entries()) {
+    await player.openStep(index);
+    player.log.push(`## ${written.title} (at ${Math.round(player.world.now / 1e6)} s)`);
+    if (isChapter(lesson, written)) continue;
+    const [step, student] = [{ ...written, run: [] }, new StepPlayer(sandbox, yieldIfDue)];
+    const found = await (mode === 'wrong'
+      ? tryWrongSolutions(student, step, player.log)
+      : solveStep(student.fork(), step, mode).then(unlessIntended));
+    problems.push(...found.map((problem) => ({ ...problem, step: index })));
+  }
+  await player.playUpTo(lines.length);
+  await player.awaitLast();
+  for (const [number, { step, block }] of lines.entries()) {
+    const { outcome, screen = [] } = player.ends.get(number) ?? {};
+    const index = lines.slice(0, number).filter((line) => line.step === step && line.block === block).length;
+    const reason = screen.join(' ');
+    if (outcome === 'refused') problems.push({ step, block, index, text: t`An action is not possible: ${reason}` });
+  }
+  return { problems, log: player.log };
 }
 
 const unlessIntended = <One extends PartProblem>(problems: One[]): One[] =>

@@ -6,12 +6,12 @@ import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { saveSession } from '../../sandbox/saved/saved-branches.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
-import { openCluster } from '../challenges/prepare-challenge.ts';
 import type { Lesson, Step } from '../format/lesson.ts';
 import { type Move, parseMove } from '../format/move.ts';
 import { readableSteps } from '../reading/readable.ts';
 import type { RecordedLesson, RecordedMove, RecordedStep, RunPosition } from '../reading/recorded-lesson.ts';
 import { requestToFollow } from '../steps/request-to-follow.ts';
+import { openCluster } from '../trials/open-cluster.ts';
 import { solveStep } from './play-lesson.ts';
 import { StepPlayer } from './step-player.ts';
 

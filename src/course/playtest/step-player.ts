@@ -12,8 +12,8 @@ export class StepPlayer<Simulation extends World = World> extends MovePlayer<Sim
   wasDone = false;
 
   /** Returns a player on a copy of the cluster as it is now. It watches no step yet. */
-  fork({ keepsDecisions = false } = {}): StepPlayer<Simulation> {
-    const copy = copySandbox(this.sandbox, { keepsShells: true, keepsDecisions });
+  fork(): StepPlayer<Simulation> {
+    const copy = copySandbox(this.sandbox, { keepsShells: true });
     return new StepPlayer(copy as Sandbox<Simulation>, this.yieldIfDue);
   }
 

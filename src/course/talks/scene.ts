@@ -4,10 +4,13 @@
  */
 import { type Lesson, type Step, solutionOf } from '../format/lesson.ts';
 import { type Move, parseMove } from '../format/move.ts';
+import type { Recording } from '../format/recording.ts';
 
 export interface Scene extends Lesson {
   /** Time also passes while a command runs, as it does in a lesson. */
   awaitsCommands?: boolean;
+  /** A lecture is played from this. It also has the steps that a shortened scene leaves out. */
+  recording?: Recording;
 }
 
 /** The scenes that come with Swarmscope. Shift and a digit open the first nine, so new ones go to the end. */

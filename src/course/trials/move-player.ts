@@ -4,7 +4,7 @@
  */
 
 import { routesAt } from '../../diagnosis/requests/proxy-routes.ts';
-import { ambientOrder } from '../../protocol/network-call.ts';
+import { ambientOrder, type ConnectCall } from '../../protocol/network-call.ts';
 import { outsideCall } from '../../protocol/outside-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { CommandResult } from '../../sandbox/commands/command-runner.ts';
@@ -20,8 +20,8 @@ import { connect } from './calls.ts';
 
 /** A command gets Ctrl-C after this many virtual seconds. */
 export const COMMAND_SECONDS = 90;
-const SECONDS_AFTER_MOVE = 0.1;
-const COLUMNS = 120;
+export const SECONDS_AFTER_MOVE = 0.1;
+export const COLUMNS = 120;
 /** The interval between snapshots. Goals that depend on events are exact regardless. */
 const SNAPSHOT_INTERVAL = 200_000;
 
@@ -57,7 +57,7 @@ export class MovePlayer<Simulation extends World = World> {
     else if (move.kind === 'clients') this.setClientRate(move.perSecond, move.visitors);
     else if (move.kind === 'request') await this.#request(move);
     else {
-      const result = move.kind === 'fault' ? this.#cause(move) : await this.#type(move);
+      const result = move.kind === 'fault' ? this.cause(move) : await this.#type(move);
       // As in the page, no time passes between moves while Raft messages are held.
       if (this.world.snapshot().raftHold) {
         this.observe();
@@ -111,12 +111,16 @@ export class MovePlayer<Simulation extends World = World> {
     driver.touch();
   }
 
-  async #request({ host, port }: Extract<Move, { kind: 'request' }>): Promise<void> {
-    await connect(this.sandbox, 'outside', outsideCall(host, port, '', routesAt(this.world.snapshot(), port)[0]));
+  protected callOf({ host, port }: Extract<Move, { kind: 'request' }>): ConnectCall {
+    return outsideCall(host, port, '', routesAt(this.world.snapshot(), port)[0]);
+  }
+
+  async #request(move: Extract<Move, { kind: 'request' }>): Promise<void> {
+    await connect(this.sandbox, 'outside', this.callOf(move));
     this.observe();
   }
 
-  #cause({ fault, words }: Extract<Move, { kind: 'fault' }>): null {
+  protected cause({ fault, words }: Extract<Move, { kind: 'fault' }>): null {
     const { runner } = this.sandbox;
     const result = runner.driver.fault(resolveFault(fault, this.world.snapshot()));
     if (!result.ok) throw new ImpossibleMove(`${words}: ${result.error.message}`);

@@ -6,35 +6,11 @@
  * Logging draws nothing and emits nothing. A run that is not steered is the same with and without it.
  * Steering stays within the rules: a task goes to its saved node only if that node passes the filters, and an election
  * is steered by losing votes for other candidates. It ends at the saved moment.
- *
- * A lesson that was kept from a lecture runs at the student's pace, so it names only the order of its leaders. The next
- * of them, the favourite, gets the shortest election timeout. The lesson also decides the two races around an election that
- * move tasks: which nodes a leader without a majority still marks Down, and which register first with the next. Its
- * slots keep to the class's course however often their tasks fail (`protocol/slot-course.ts`).
  */
 
 import { cached } from '../../lib/cached.ts';
 import type { Micros } from '../../protocol/events.ts';
-import {
-  type Decisions,
-  DOWN_AT,
-  LEADER,
-  MAX_DECISIONS,
-  MAX_DRAW_POSITION,
-  PLACEMENT,
-  SUCCESSION,
-} from '../../protocol/replay.ts';
-import {
-  courseName,
-  entryFor,
-  hostOf,
-  isRemovedNext,
-  partsOfCourse,
-  REMOVED,
-  RESTARTED,
-  type SlotWatcher,
-  type TaskOrigin,
-} from '../../protocol/slot-course.ts';
+import { type Decisions, LEADER, MAX_DECISIONS, MAX_DRAW_POSITION, PLACEMENT } from '../../protocol/replay.ts';
 
 type Value = number | string;
 
@@ -53,14 +29,6 @@ export interface DecisionState {
   used: Set<string>;
   /** The decisions to repeat. */
   steering: Decisions | null;
-  /** How many leaders of the succession have had their turn, and when the favourite's election timer runs out. */
-  succession?: { past: number; dueAt?: Micros };
-  /** In a lesson, by course: how far it is ahead of the number of placements that are logged under its name. */
-  leads?: Map<string, number>;
-  /** By name, how often a service has been removed. Only a lesson and a watcher need that. */
-  removals?: Map<string, number>;
-  /** By id, the origins of the replacements that await a node. Only a lesson and a watcher need them. */
-  origins?: Map<string, TaskOrigin>;
 }
 
 export function initialDecisions(): DecisionState {
@@ -68,7 +36,6 @@ export function initialDecisions(): DecisionState {
 }
 
 export class DecisionLog {
-  watcher: SlotWatcher | null = null;
   private readonly state: DecisionState;
   /** The last result of `all`, which autosave asks for twice a second. */
   private grouped: Decisions | null = null;
@@ -92,69 +59,12 @@ export class DecisionLog {
 
   note(topic: string, subject: string, value: Value): void {
     const { log, counts, used } = this.state;
-    if (topic === LEADER) this.passFavourite(subject);
     const isPosition = typeof value === 'number' && topic !== LEADER;
     if (this.count(topic) >= MAX_DECISIONS || (isPosition && value > MAX_DRAW_POSITION)) return;
     log.push(topic, subject, value);
     this.grouped = null;
     for (const key of [topic, `${topic}\n${subject}`]) counts.set(key, this.count(key) + 1);
     if (ID_TOPICS.includes(topic)) used.add(`${topic}\n${value}`);
-  }
-
-  noteReplacement(taskId: string, origin: TaskOrigin): void {
-    if (this.isLesson || this.watcher) (this.state.origins ??= new Map()).set(taskId, origin);
-  }
-
-  /** Returns the host of this task of the slot in the run being repeated. */
-  expectedHost(slot: string, taskId: string): Value | undefined {
-    if (!this.isLesson) return this.expected(PLACEMENT, slot);
-    const [course, next] = this.courseOf(slot);
-    return hostOf(course[entryFor(course, next, this.originOf(taskId))]);
-  }
-
-  notePlacement(slot: string, taskId: string, host: string): void {
-    const origin = this.originOf(taskId);
-    const taken = this.isLesson ? entryFor(...this.courseOf(slot), origin) : null;
-    this.note(PLACEMENT, slot, host);
-    this.state.origins?.delete(taskId);
-    const course = this.courseNameOf(slot);
-    if (taken !== null) (this.state.leads ??= new Map()).set(course, taken + 1 - this.placementsOf(course));
-    this.watcher?.(course, origin === 'restart' ? RESTARTED + host : host);
-  }
-
-  /** Returns true if a lesson's class removed this slot next, by scaling down. */
-  expectsRemoval(slot: string): boolean {
-    return isRemovedNext(...this.courseOf(slot));
-  }
-
-  noteRemoval(slot: string): void {
-    this.watcher?.(this.courseNameOf(slot), REMOVED);
-  }
-
-  noteServiceRemoval(name: string): void {
-    if (!this.isLesson && !this.watcher) return;
-    const removals = (this.state.removals ??= new Map());
-    removals.set(name, (removals.get(name) ?? 0) + 1);
-  }
-
-  private courseNameOf(slot: string): string {
-    if (!this.state.removals) return slot;
-    const parts = partsOfCourse(slot);
-    return courseName({ ...parts, earlier: this.state.removals.get(parts.service) ?? 0 });
-  }
-
-  private courseOf(slot: string): [course: readonly Value[], next: number] {
-    const { steering, leads } = this.state;
-    const name = this.courseNameOf(slot);
-    return [steering?.[PLACEMENT]?.[name] ?? [], this.placementsOf(name) + (leads?.get(name) ?? 0)];
-  }
-
-  private placementsOf(slot: string): number {
-    return this.count(`${PLACEMENT}\n${slot}`);
-  }
-
-  private originOf(taskId: string): TaskOrigin {
-    return this.state.origins?.get(taskId) ?? 'new';
   }
 
   /**
@@ -169,37 +79,6 @@ export class DecisionLog {
       return now >= at - ahead && now <= at + ELECTION_WINDOW;
     };
     return !isDue(host, ELECTION_WINDOW) && Object.keys(wins).some((winner) => isDue(winner, lead));
-  }
-
-  /** True while a kept lesson's decisions are repeated. They hold for any timing, so a new branch keeps them. */
-  get isLesson(): boolean {
-    return this.state.steering?.[SUCCESSION] !== undefined;
-  }
-
-  /** The host that should win the next election, if a lesson names one. */
-  get favourite(): Value | undefined {
-    return this.state.steering?.[SUCCESSION]?.leaders?.[this.state.succession?.past ?? 0];
-  }
-
-  /** In a lesson, the hosts that the class's present leader found marked Down by an entry from before its election. */
-  get downAtElection(): readonly Value[] {
-    const { steering, succession } = this.state;
-    const wins = this.count(LEADER);
-    return (wins === succession?.past && steering?.[SUCCESSION]?.[DOWN_AT + wins]) || [];
-  }
-
-  get favouriteDueAt(): Micros | undefined {
-    return this.state.succession?.dueAt;
-  }
-
-  set favouriteDueAt(dueAt: Micros) {
-    this.state.succession = { past: this.state.succession?.past ?? 0, dueAt };
-  }
-
-  /** Moves on in the succession to the leader after this host, which has won or cannot win. */
-  passFavourite(host: string): void {
-    const index = this.state.steering?.[SUCCESSION]?.leaders?.indexOf(host, this.state.succession?.past) ?? -1;
-    if (index >= 0) this.state.succession = { past: index + 1 };
   }
 
   /** The result is shared between calls and must not be changed. */
@@ -227,7 +106,7 @@ export class DecisionLog {
 /** The highest position that the decisions use in each random stream. */
 export function lastPositions(decisions: Decisions): [stream: string, position: number][] {
   return Object.entries(decisions)
-    .filter(([topic]) => ![LEADER, PLACEMENT, SUCCESSION].includes(topic))
+    .filter(([topic]) => ![LEADER, PLACEMENT].includes(topic))
     .map(([topic, subjects]) => {
       const positions = Object.values(subjects).flatMap((values) => values.filter((one) => typeof one === 'number'));
       return [topic, Math.max(0, ...positions)];

@@ -209,34 +209,11 @@ export class RaftNode extends DaemonPart {
     this.state.lastTick = this.kernel.now;
     this.scheduleTick();
     if (this.isHeld) return this.forgetUnchecked();
-    this.steerElectionTimer();
     this.raft.tick();
     // The election timer has restarted by itself, so the next election is not the forced one. (A forced pre-vote may
     // have failed to reach `forcedTerm`.)
     if (this.state.forcedTerm && this.raft.state.electionElapsed === 0) delete this.state.forcedTerm;
     this.afterTick();
-  }
-
-  /**
-   * Lets the leader that a lesson names time out first. Simplified: if that manager has only just returned, the others
-   * wait for it up to one election timeout longer than Raft would.
-   */
-  private steerElectionTimer(): void {
-    const { decisions, now } = this.kernel;
-    const { favourite, favouriteDueAt = 0 } = decisions;
-    if (favourite === undefined || this.isLeader) return;
-    const { state, config } = this.raft;
-    if (favourite === this.machine) {
-      // One tick more than the least, because a voter that has just heard the leader ignores the request.
-      state.randomizedElectionTimeout = config.electionTicks + 1;
-      decisions.favouriteDueAt = now + (state.randomizedElectionTimeout - state.electionElapsed) * this.tickLength;
-    } else if (favouriteDueAt > now) {
-      const later = state.electionElapsed + Math.ceil((favouriteDueAt - now) / this.tickLength) + 2;
-      state.randomizedElectionTimeout = Math.max(
-        state.randomizedElectionTimeout,
-        Math.min(later, 3 * config.electionTicks),
-      );
-    }
   }
 
   /** True while the user delivers its messages and advances its timers. */
@@ -345,10 +322,6 @@ export class RaftNode extends DaemonPart {
     }
     if (parts !== undefined && !this.isComplete(message as InstallSnapshot, parts)) return;
     if (this.isSteeredAway(message, envelope.from)) return;
-    const { decisions } = this.kernel;
-    // A favourite whose log is behind would keep the others from ever timing out.
-    if ('reasonCode' in message && message.reasonCode?.code === 'log-behind' && decisions.favourite === this.machine)
-      decisions.passFavourite(this.machine);
     if (message.type === 'vote-request') this.checkCandidate(message, envelope);
     else this.step(message, envelope);
   }

@@ -115,7 +115,7 @@ export function findInRegistry(library: ImageLibrary, registry: Registry, refere
 
 /**
  * Returns false if the scenario rules out a stand-in for this repository, or for this tag of it.
- * Simplified: a lesson thereby lacks images that Docker Hub has, so that a made-up name cannot meet its goals.
+ * Simplified: such a scenario lacks images that Docker Hub has, so that a made-up name fails.
  */
 function isOffered(library: ImageLibrary, { standIns }: Registry, repository: string, tag?: string): boolean {
   if (!standIns || (library.isWellKnown(repository) && !library.isUsersOwn(repository))) return true;

@@ -4,7 +4,7 @@
  */
 import type { ApiChunk, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { ClientConnection, ConnectCall, LookUpResult } from '../../protocol/network-call.ts';
+import type { CallOrigin, ClientConnection, ConnectCall, LookUpResult } from '../../protocol/network-call.ts';
 import type { World } from '../simulation/world.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
 import { SECOND, Trial, type TrialPlatform } from './trial.ts';
@@ -51,13 +51,13 @@ export class MomentCopies {
     return read.response ? { ...read, response: read.response } : null;
   }
 
-  connect(world: World, machine: string, call: ConnectCall): ClientConnection {
+  connect(world: World, origin: CallOrigin, call: ConnectCall): ClientConnection {
     const driver = this.#sharedCopy(world);
     const running = (connection: ClientConnection): ClientConnection => {
       void this.#run(driver, Promise.race([connection.result, connection.closed]));
       return { ...connection, send: (request) => running(connection.send!(request)) };
     };
-    return running(driver.network({ machine }).connect(call));
+    return running(driver.network(origin).connect(call));
   }
 
   lookUp(world: World, machine: string, name: string): Promise<LookUpResult> {

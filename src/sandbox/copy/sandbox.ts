@@ -16,13 +16,9 @@ export interface Sandbox<Simulation extends World = World> {
 }
 
 /** The copy keeps the rules of an earlier engine, because grading asks it what happened in a recorded past. */
-export function copySandbox(
-  { world, runner, platform }: Sandbox,
-  { keepsShells = false, keepsDecisions = false } = {},
-): Sandbox {
+export function copySandbox({ world, runner, platform }: Sandbox, { keepsShells = false } = {}): Sandbox {
   const copy = restoreWorld(world.checkpoint());
-  for (const input of newFuture(copy))
-    if (input.kind !== 'rules' && !(keepsDecisions && input.kind === 'steer')) applyInput(copy, input);
+  for (const input of newFuture(copy)) if (input.kind !== 'rules') applyInput(copy, input);
   return { world: copy, runner: runner.fork(new WorldDriver(copy, platform), { keepsShells }), platform };
 }
 

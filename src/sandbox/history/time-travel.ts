@@ -222,9 +222,7 @@ export class TimeTravel {
     const branch = this.#addBranch(this.#current, past);
     const { world, recording } = branch;
     world.inspectFlow(null);
-    // A student who starts a step again gets the lesson's leaders and placement again.
-    for (const input of newFuture(world))
-      if (input.kind !== 'steer' || !world.isSteeredByLesson) recording.apply(world, input);
+    for (const input of newFuture(world)) recording.apply(world, input);
     return branch;
   }
 

@@ -40,9 +40,12 @@ export async function replaySavedSession(
   continuesWith: EarlierRules = [],
 ): Promise<OpenedSession> {
   const opened = await replayPast(session, platform, onProgress);
-  for (const { world, recording } of opened.travel.branches)
+  for (const { world, recording } of opened.travel.branches) {
+    // A cluster may have been saved in the middle of a run that was steered.
+    if (world.isSteered) recording.apply(world, { kind: 'steer', decisions: null });
     if (world.earlier.some((rule) => !continuesWith.includes(rule)))
       recording.apply(world, { kind: 'rules', earlier: continuesWith });
+  }
   return opened;
 }
 

@@ -7,7 +7,7 @@ import { differingNames } from '../../course/keep/cluster-state.ts';
 import { joinedWithEarlier, withChapter } from '../../course/keep/draft.ts';
 import { outsideCall } from '../../protocol/outside-call.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
-import { endAtStudentPace, playedUpTo } from './student-pace.ts';
+import { endForStudent, playedUpTo } from './student-pace.ts';
 import { type Kept, Teacher } from './teacher.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -35,7 +35,7 @@ test('each version of a file, brackets, and lines that continue', async () => {
   expect(titlesOf(kept)).toEqual(['The stack site', 'The stack site', 'Storing a and b in the swarm']);
   expect(kept.source).not.toContain('replicas: 1');
   const fileAfter = async (steps: number, name: string) =>
-    (await playedUpTo(kept.lesson, steps)).sandbox.runner.host('node1')!.files.read(`/home/docker/site/${name}`);
+    (await (await playedUpTo(kept.lesson, steps)).page.call({ call: 'read-file', host: 'node1', path: name })).text;
   expect([await fileAfter(1, 'stack.yml'), await fileAfter(2, 'stack.yml')]).toEqual([stack(2), stack(3)]);
   expect(await fileAfter(3, 'note')).toBe("it's\r\nhere");
 });
@@ -118,7 +118,7 @@ test('clicks, the Browser, a followed request, the view and a What if', async ()
   ]);
   const [, browser, request, failure, whatIf] = kept.lesson.steps;
   expect(browser!.url).toBe('http://node2/');
-  expect([request!.follow, buttonsOf(request!)[0]]).toEqual([true, { kind: 'request', host: 'node4', port: 80 }]);
+  expect([request!.follow, buttonsOf(request!)[0]]).toMatchObject([true, { kind: 'request', host: 'node4', port: 80 }]);
   expect(failure).toMatchObject({ view: 'raft', layers: { gossip: 'on', volumes: 'off' } });
   expect(whatIf!.predict).toMatchObject({
     because: expect.stringMatching(/^By far\. This was the result in class/),
@@ -130,8 +130,8 @@ test('clicks, the Browser, a followed request, the view and a What if', async ()
   const told = await teacher.keep((draft) => withChapter(draft, 4, { form: 'plain' }));
   expect(told.source).toMatch(/## What if\?[^#]*\n\nIt is faster\. By far\.\n/);
   expect(told.lesson.steps[4]!.predict).toBeUndefined();
-  // The ten minutes of talking are left out.
-  expect(kept.replay.chapters.at(-1)!.ended.at).toBeLessThan(180e6);
+  // The ten minutes of talking are skipped.
+  expect(kept.replay.chapters.reduce((sum, { began, ended }) => sum + ended.at - began.at, 0)).toBeLessThan(180e6);
 });
 
 test('false starts are unticked, and a difference names its chapter', async () => {
@@ -223,5 +223,5 @@ test('a file with everything keeps the lines, and a link gets commands from its 
     '!power-off node1',
   ]);
   expect(older.replay.difference).toBeNull();
-  expect(differingNames(older.lecture.end, await endAtStudentPace(older.lesson, 7))).toEqual([]);
+  expect(differingNames(older.lecture.end, await endForStudent(older.lesson))).toEqual([]);
 });

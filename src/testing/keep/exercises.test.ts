@@ -97,7 +97,10 @@ test('a chapter whose outcome no goal can check is no exercise', async () => {
   const join = (draft: Draft): Draft => {
     const [created, killed, scaled, cut] = inForms('plain', 'exercise', 'exercise')(draft).chapters;
     const moves = [...scaled!.moves, cut!.moves[0]!];
-    return { ...draft, chapters: [created!, killed!, { ...scaled!, moves }] };
+    return {
+      ...draft,
+      chapters: [created!, killed!, { ...scaled!, moves, times: [...scaled!.times, cut!.times[0]!] }],
+    };
   };
   const lecture = (await teacher.call({ call: 'read-lecture', run: '' })).lecture!;
   const plan = planOf(lecture, join(draftOf(lecture, '')));

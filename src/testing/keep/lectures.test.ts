@@ -1,23 +1,26 @@
 // @module-tag slow
 /** The four lectures, typed with mistakes, become lessons that end as the class did. */
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { withoutDerived } from '../../course/format/markdown/derived-parts.ts';
 import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';
-import { differingNames } from '../../course/keep/cluster-state.ts';
-import { joinedWithEarlier, tickedOf } from '../../course/keep/draft.ts';
+import { clusterStateOf, differingNames } from '../../course/keep/cluster-state.ts';
+import { tickedOf } from '../../course/keep/draft.ts';
+import { ENGINE_VERSION } from '../../protocol/earlier-rules.ts';
+import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { verdictOf } from '../../ui/features/keep/verdict.ts';
 import { LECTURES, type Lecture } from '../gallery/lectures.ts';
-import { endAtStudentPace } from './student-pace.ts';
+import { everything } from '../saved-work/perturbations.ts';
+import { endForStudent, takeLecture } from './student-pace.ts';
 import { type Kept, Teacher } from './teacher.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** Every fifth `docker` line is mistyped first. After the twelfth line, the teacher kills a node and takes that back. */
+/** Nobody talks for a round number of seconds. Every fifth `docker` line is mistyped first. After the twelfth line, the teacher kills a node and takes that back. */
 async function give({ start, host, lines }: Lecture): Promise<Teacher> {
   const teacher = await Teacher.at(start, host);
   for (const [index, { type, on, seconds }] of lines.entries()) {
     if (index % 5 === 2 && type.startsWith('docker ')) await teacher.type(type.replace(' ', ' x'), 3, on);
-    await teacher.type(type, seconds, on);
+    await teacher.type(type, seconds + Math.sin(index) ** 2, on);
     if (index !== 11) continue;
     const machine = (await teacher.snapshot()).machines.at(-1)!.name;
     await teacher.call({ call: 'fault', fault: { kind: 'power-off', machine } });
@@ -36,46 +39,41 @@ function verdictOn({ draft, replay, lesson }: Kept): string {
 
 test.each(Object.entries(LECTURES))('the lecture %s', async (_name, lecture) => {
   const { draft, replay, source, lecture: kept } = await (await give(lecture)).keep();
-  expect(replay).toMatchObject({ difference: null, afterPause: null, unsteady: [] });
+  expect(replay).toMatchObject({ difference: null, unsteady: [] });
   // This also holds for a lecture that ends without a manager.
   expect(Object.values(kept.end).filter((state) => state.startsWith('running ')).length).toBeGreaterThan(3);
   const unticked = draft.chapters.filter(({ isTicked }) => !isTicked);
   expect(unticked.filter(({ topic }) => topic === 'undone')).toHaveLength(1);
   expect(unticked.filter(({ moves }) => moves[0]!.includes('docker x')).length).toBeGreaterThan(0);
   expect(source).not.toContain('docker x');
-  // A student gets the lesson from a link, and reads each step before acting.
+  // A student gets the lesson from a link. Its engine needs no help to repeat Keep's replay, event for event.
   const linked = readMarkdownLesson(withoutDerived(source), '');
-  for (const pace of [3.3, 13.7, 75])
-    expect(differingNames(kept.end, await endAtStudentPace(linked, pace)), `${pace} s`).toEqual([]);
+  const { world, returns } = await takeLecture(linked);
+  expect([linked.recorded!.engine, world.isSteered, returns]).toEqual([ENGINE_VERSION, false, 0]);
+  expect(world.eventHash).toBe((await decodeLink(replay.link)).hash);
+  const slow = await takeLecture(linked, { 2: 0.3, 4: 400 });
+  expect([differingNames(kept.end, clusterStateOf(slow.world)), slow.returns > 0]).toEqual([[], true]);
 });
 
-// While its database is away, the blog fails its health check, so a slow student has restarts that the class had not.
-// After some pauses, a task is still starting when the service is scaled down.
-test('the blog ends the same however long its database is away', { tags: ['long'] }, async () => {
-  const { lesson, lecture } = await (await give(LECTURES.blog)).keep();
-  const paces = [120, ...[70, 80, 120, 400].map((seconds) => ({ 'node4 comes back': seconds }))];
-  expect(lesson.steps.map(({ title }) => title)).toContain('node4 comes back');
-  for (const pace of paces)
-    expect.soft(differingNames(lecture.end, await endAtStudentPace(lesson, pace)), JSON.stringify(pace)).toEqual([]);
+test('a later engine is steered to the leaders and the placement of the class', { tags: ['long'] }, async () => {
+  const { source, lecture } = await (await give(LECTURES.voting)).keep();
+  onTestFinished(everything());
+  const student = await takeLecture(readMarkdownLesson(source.replace(/engine: \d+/, 'engine: 1'), ''));
+  expect([student.world.isSteered, student.differences]).toEqual([true, []]);
+  expect(differingNames(lecture.end, clusterStateOf(student.world))).toEqual([]);
 });
 
-test('Keep notices a lesson that ends differently only after a pause', { tags: ['long'] }, async () => {
+test('a node that is back before it is marked Down keeps its task, however long a student pauses', async () => {
   const teacher = await Teacher.at('1+2');
   await teacher.type('docker service create --name web --replicas 3 nginx:1.26', 20);
-  // node3 is back before it is marked Down, so it keeps its slot. A student who pauses in between lets the slot move.
   await teacher.call({ call: 'fault', fault: { kind: 'power-off', machine: 'node3' } });
   await teacher.talk(1);
   await teacher.call({ call: 'fault', fault: { kind: 'power-on', machine: 'node3' } });
   await teacher.talk(60);
   const kept = await teacher.keep();
-  const { replay, draft, lecture, lesson } = kept;
-  expect(verdictOn(kept)).toContain('ends differently if a student pauses before “node3 comes back”');
-  expect(replay).toMatchObject({ difference: null, afterPause: { chapter: 2, inClass: 'running node3' } });
-  expect(differingNames(lecture.end, await endAtStudentPace(lesson, 40))).toEqual([replay.afterPause!.name]);
-  const alike = { ...draft, chapters: draft.chapters.map((chapter) => ({ ...chapter, title: 'Power' })) };
-  expect(verdictOn({ ...kept, draft: alike })).toContain('before “Power (chapter 3)”');
-  const joined = await teacher.keep((whole) => joinedWithEarlier(whole, draft.chapters[2]!.key));
-  expect(verdictOn(joined)).toBe('The replay ends as your class did.');
+  expect(verdictOn(kept)).toBe('The replay ends as your class did.');
+  expect(Object.values(kept.lecture.end)).toContain('running node3');
+  expect(differingNames(kept.lecture.end, await endForStudent(kept.lesson, { 2: 40 }))).toEqual([]);
 });
 
 test('a crash loop is left out of the comparison only while it lasts', { tags: ['long'] }, async () => {
@@ -84,10 +82,9 @@ test('a crash loop is left out of the comparison only while it lasts', { tags: [
   expect(verdictOn(await teacher.keep())).toContain('ends as your class did, apart from the tasks of db,');
   await teacher.type('docker service update -d --env-add POSTGRES_HOST_AUTH_METHOD=trust db', 90);
   const { replay, lesson, lecture } = await teacher.keep();
-  expect(replay).toMatchObject({ difference: null, afterPause: null, unsteady: [] });
+  expect(replay).toMatchObject({ difference: null, unsteady: [] });
   expect(lecture.end['service db']).toMatch(/^2\/2/);
-  for (const pace of [7, 45, 300])
-    expect(differingNames(lecture.end, await endAtStudentPace(lesson, pace)), `${pace} s`).toEqual([]);
+  expect(differingNames(lecture.end, await endForStudent(lesson, { 1: 300 }))).toEqual([]);
 });
 
 // A second manager's loss is a race of timers, and so is the order in which the nodes find the next leader.
@@ -103,7 +100,6 @@ test.each([0, 2.5, 7])(
     await teacher.type(`docker-machine start ${other}`, 50);
     const { replay, lesson, lecture } = await teacher.keep();
     expect(replay.difference).toBeNull();
-    for (const pace of [1, 3.3, 6.1, 8.9])
-      expect(differingNames(lecture.end, await endAtStudentPace(lesson, pace)), `${pace} s`).toEqual([]);
+    expect(differingNames(lecture.end, await endForStudent(lesson, { 1: 3.3, 2: 90 }))).toEqual([]);
   },
 );

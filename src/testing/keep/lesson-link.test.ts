@@ -39,7 +39,7 @@ test('a lecture of 40 typed commands', { timeout: 240_000 }, async () => {
   const { source, lesson } = await teacher.keep();
   const packed = packLesson(withoutDerived(source));
   const opened = readLessonFile(unpackLesson(packed), 'own');
-  expect(opened.start).toEqual(lesson.start);
+  expect([opened.start, opened.recorded]).toEqual([lesson.start, lesson.recorded]);
   expect(opened.steps.map(solutionOf)).toEqual(lesson.steps.map(solutionOf));
   console.info(`The link has ${(SITE + packed).length} characters.`);
   expect((SITE + packed).length).toBeLessThanOrEqual(1500);

@@ -1,9 +1,9 @@
 // @module-tag slow
-/** Seeded random lectures end as the class did, on the Keep screen and at a student's pace. `KEEP_SEEDS` tries more. */
+/** Seeded random lectures end as the class did, on the Keep screen and for a student, whatever the pauses. `KEEP_SEEDS` tries more. */
 import { expect, test, vi } from 'vitest';
 import { differingNames } from '../../course/keep/cluster-state.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
-import { endAtStudentPace } from './student-pace.ts';
+import { endForStudent } from './student-pace.ts';
 import { Teacher } from './teacher.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -33,7 +33,7 @@ async function act(teacher: Teacher, random: Random, number: number): Promise<vo
     off!.length > 0 ? click('power-on', pick(off!).name) : click('power-off', host),
     () => teacher.call({ call: 'undo' }),
   ])();
-  await teacher.talk(pick([3, 45, 60, 90]) + random.int(1000) / 1000);
+  await teacher.talk(pick([3, 45, 60, 90]) + random.int(1e6) / 1e6);
 }
 
 const seeds = Array.from({ length: Number(process.env.KEEP_SEEDS ?? 3) }, (_, index) => index + 1);
@@ -44,9 +44,7 @@ test.each(seeds)('seed %i', async (seed) => {
   for (let number = 0; number < ACTIONS; number++) await act(teacher, random, number);
   const { replay, lecture, lesson, source } = await teacher.keep();
   expect(replay.difference, source).toBeNull();
-  // An action that came in the middle of a story depends on its timing, which a student who pauses changes.
-  expect(differingNames(lecture.end, await endAtStudentPace(lesson, 0.4), lecture.unsteady), source).toEqual([]);
-  // Keep must know of it if a slow student gets another end.
-  if (differingNames(lecture.end, await endAtStudentPace(lesson, 120), lecture.unsteady).length > 0)
-    expect(replay.afterPause, source).not.toBeNull();
+  if (process.env.KEEP_SEEDS) console.info(`seed ${seed}: ${replay.recorded.engine ? 'unaided' : 'steered'}`);
+  const pauses = lesson.steps.map(() => [0, 0, 0, 0, 0.4, 13.7, 120][random.int(7)]!);
+  expect(differingNames(lecture.end, await endForStudent(lesson, pauses), lecture.unsteady), source).toEqual([]);
 });

@@ -3,7 +3,7 @@
 import { expect, test, vi } from 'vitest';
 import { differingNames } from '../../course/keep/cluster-state.ts';
 import { type Draft, withChapter } from '../../course/keep/draft.ts';
-import { endAtStudentPace } from './student-pace.ts';
+import { endForStudent } from './student-pace.ts';
 import { type Kept, Teacher } from './teacher.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -20,9 +20,8 @@ async function afterMistypedImage(): Promise<Teacher> {
 }
 
 async function expectSameEnd({ replay, lecture, lesson }: Kept): Promise<void> {
-  expect(replay).toMatchObject({ difference: null, afterPause: null, unsteady: [] });
-  for (const pace of [2, 45])
-    expect(differingNames(lecture.end, await endAtStudentPace(lesson, pace)), `${pace} s`).toEqual([]);
+  expect(replay).toMatchObject({ difference: null, unsteady: [] });
+  expect(differingNames(lecture.end, await endForStudent(lesson))).toEqual([]);
 }
 
 test('after a mistyped image and Ctrl-C', async () => {
@@ -34,10 +33,16 @@ test('after a mistyped image and Ctrl-C', async () => {
 
 test('without the chapters of the first service', async () => {
   const edit = (draft: Draft): Draft => [0, 1].reduce((one, key) => withChapter(one, key, { isTicked: false }), draft);
-  await expectSameEnd(await (await afterMistypedImage()).keep(edit));
+  // That is a new recording, in which chance may place the tasks otherwise.
+  const { replay, lesson } = await (await afterMistypedImage()).keep(edit);
+  expect(replay.difference?.is).not.toBe('fails');
+  const end = await endForStudent(lesson);
+  for (const [slot, hosts] of Object.entries(lesson.recorded!.decisions.placement!))
+    expect(end[slot]).toBe(`running ${hosts.at(-1)}`);
+  expect(end['service web']).toMatch(/^3\/3/);
 });
 
-test('although a slow student sees the first service move', async () => {
+test('although its nodes were off when it was removed', async () => {
   const teacher = await Teacher.at('3+2');
   await teacher.type('docker service create --name web --replicas 15 nginx', 20);
   for (const machine of ['node4', 'node5'])

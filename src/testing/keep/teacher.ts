@@ -2,7 +2,7 @@
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../course/format/lesson.ts';
 import { readWithSource } from '../../course/format/lesson-formats.ts';
-import { type Draft, draftOf, openingOf, planOf, tickedOf } from '../../course/keep/draft.ts';
+import { type Draft, draftOf, planOf, tickedOf } from '../../course/keep/draft.ts';
 import { writeKeptLesson } from '../../course/keep/write-lesson.ts';
 import { createCluster } from '../../images/clusters.ts';
 import type { Lecture, LectureReplay } from '../../protocol/kept-lecture.ts';
@@ -105,7 +105,13 @@ export class Teacher {
       const replayed = replay.chapters[index]!;
       return [chapter, { ...replayed, recap: recapOf(replayed) }] as const;
     });
-    const source = writeKeptLesson({ id: 'lecture', title: draft.title, opening: openingOf(lecture, draft), chapters });
+    const source = writeKeptLesson({
+      id: 'lecture',
+      title: draft.title,
+      opening: lecture.opening,
+      recorded: replay.recorded,
+      chapters,
+    });
     return { lecture, draft, replay, source, lesson: readWithSource(source, 'own-lecture') };
   }
 }

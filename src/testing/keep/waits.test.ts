@@ -1,9 +1,9 @@
 // @module-tag long
-/** A kept lesson leaves out the teacher's talking, but not the time that a later action needs. */
+/** A kept lesson skips the teacher's talking, and a later action still gets the time that it needs. */
 import { expect, test, vi } from 'vitest';
-import { connect } from '../../course/trials/calls.ts';
+import { differingNames } from '../../course/keep/cluster-state.ts';
 import { outsideCall } from '../../protocol/outside-call.ts';
-import { playedUpTo } from './student-pace.ts';
+import { endForStudent, LectureStudent } from './student-pace.ts';
 import { type Kept, Teacher } from './teacher.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -15,7 +15,11 @@ async function keptFrom(...lines: [line: string, seconds: number][]): Promise<Ke
 }
 
 const lastOutputOf = ({ replay }: Kept): string => replay.chapters.at(-1)!.commands.at(-1)!.output.join('\n');
-const secondsOf = ({ replay }: Kept): number => (replay.chapters.at(-1)!.ended.at - replay.chapters[0]!.began.at) / 1e6;
+/** The time that a student watches. */
+const secondsOf = ({ replay }: Kept): number =>
+  replay.chapters.reduce((sum, { lines }) => sum + lines.length + waitedIn(lines), 0);
+const waitedIn = (lines: readonly string[]): number =>
+  lines.reduce((sum, line) => sum + Number(/^wait (\d+)/.exec(line)?.[1] ?? 0), 0);
 
 test('a database has started before its first query', async () => {
   const kept = await keptFrom(
@@ -50,7 +54,8 @@ test('the time was needed before a much earlier action', async () => {
 });
 
 test('a container has ended when the lesson does', async () => {
-  expect((await keptFrom(['docker run -d alpine sleep 30', 50])).replay.difference).toBeNull();
+  const { replay, lecture, lesson } = await keptFrom(['docker run -d alpine sleep 30', 50]);
+  expect([replay.difference, differingNames(lecture.end, await endForStudent(lesson))]).toEqual([null, []]);
 });
 
 test('a server listens when a page is opened', async () => {
@@ -59,11 +64,12 @@ test('a server listens when a page is opened', async () => {
   const page = outsideCall('node1', 80);
   const visit = { ...page, request: { ...page.request, headers: { Accept: 'text/html' } } };
   await Promise.all([teacher.call({ call: 'browse', channel: 1, connect: visit }), teacher.talk(5)]);
-  const { sandbox } = await playedUpTo((await teacher.keep()).lesson, 1);
-  expect(await connect(sandbox, 'outside', page)).toMatchObject({ ok: true });
+  const student = await (await new LectureStudent((await teacher.keep()).lesson).open()).enter(1);
+  const connect = { ...page, request: { ...page.request, headers: { 'User-Agent': 'Mozilla/5.0' } } };
+  expect((await student.page.call({ call: 'browse', channel: 1, connect })).result).toMatchObject({ ok: true });
 });
 
-test('ages and ids in the output need no time', async () => {
+test('the talking is not watched', async () => {
   const kept = await keptFrom(
     ['docker service create --name web --replicas 5 nginx:1.26', 100],
     ['docker service ps web', 100],

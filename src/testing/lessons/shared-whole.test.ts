@@ -2,10 +2,10 @@
 /** Built-in content holds no private value, so sharing it changes nothing, even without the lesson beside it. */
 import { expect, test } from 'vitest';
 import { scenarios } from '../../content/scenarios/scenarios.ts';
-import { openCluster } from '../../course/challenges/prepare-challenge.ts';
 import { type Lesson, solutionOf } from '../../course/format/lesson.ts';
 import { parseMove } from '../../course/format/move.ts';
 import { MovePlayer } from '../../course/trials/move-player.ts';
+import { openCluster } from '../../course/trials/open-cluster.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { Placeholders } from '../../stacks/masking/masks.ts';
 import { MaskedWork } from '../../worker/sharing/with-placeholders.ts';

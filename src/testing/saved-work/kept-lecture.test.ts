@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readLessonFile } from '../../course/format/lesson-formats.ts';
 import { LEADER_STATE } from '../../protocol/kept-lecture.ts';
-import { endAtStudentPace } from '../keep/student-pace.ts';
+import { endForStudent } from '../keep/student-pace.ts';
 import { connect } from './page-calls.ts';
 
 const sample = (name: string): string => readFileSync(new URL(`../testdata/saved-v2/${name}`, import.meta.url), 'utf8');
@@ -24,7 +24,7 @@ test('a session keeps its typed lines, files, view, undone action and question',
 test('a kept lesson keeps its file, its leader, its placement and its experiment', async () => {
   const lesson = readLessonFile(sample('kept.lesson.md'), 'own-a');
   expect(lesson.steps.at(-1)!.predict!.experiment).toEqual({ setting: 'heartbeat', value: '1' });
-  expect(await endAtStudentPace(lesson, 3)).toMatchObject({
+  expect(await endForStudent(lesson)).toMatchObject({
     [LEADER_STATE]: 'node2',
     'site_web.1': 'running node3',
     'site_web.2': 'running node4',

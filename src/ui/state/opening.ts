@@ -68,6 +68,7 @@ export function reportOpened(
 
 export const showAutosaveNotice = (autosaveNotice: AutosaveNotice): void => set({ autosaveNotice });
 export const dismissAutosaveNotice = (): void => set({ autosaveNotice: null });
+export const showReplayNotice = (replay: ReplayReport): void => set({ replay });
 export const dismissReplayNotice = (): void => set({ replay: null });
 export const dismissCancelledNotice = (): void => set({ cancelled: null });
 

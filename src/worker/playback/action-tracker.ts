@@ -10,6 +10,8 @@ const MAX_COMMAND = 200;
 export class ActionTracker {
   /** Counts the uses of Undo and Redo. */
   jumps = 0;
+  /** Called before each action, whether or not it will change anything. */
+  onAnnounce: () => void = () => {};
   readonly #travel: TimeTravel;
   /** It joins the log with its first change. `branch` is null if it was announced in the past. */
   #announced: { logged: LoggedAction; branch: Branch | null } | null = null;
@@ -24,6 +26,7 @@ export class ActionTracker {
 
   /** Must be called before the action's first input. */
   announce(whole: UserAction): void {
+    this.onAnnounce();
     const { branch, branches, isPast, position, shown } = this.#travel;
     const serial = 1 + Math.max(...branches.map(({ actions }) => actions.serial));
     const action = whole.kind === 'command' ? { ...whole, command: whole.command.slice(0, MAX_COMMAND) } : whole;

@@ -82,6 +82,8 @@ export class LoadedWorld {
   buttons: Buttons | null = null;
   /** Restored files and screens, held until there are shells to take them over. */
   restoredShells: SavedShells | null;
+  /** The recording of a lecture that is played in it. */
+  lecture: { readonly hasLeft: boolean; leave(): void } | null = null;
   /** True if time was running when the user rewound. */
   wasPlaying = true;
   /** The invariant checks, which are reset whenever time jumps. */
@@ -232,7 +234,10 @@ export class LoadedWorld {
         session.onCommand(host, command);
         return end;
       },
-      onSaved: (host, file) => this.notes.add({ is: 'saved', host, file }),
+      onSaved: (host, file) => {
+        this.lecture?.leave();
+        this.notes.add({ is: 'saved', host, file });
+      },
       edit: (host, text, signal) => this.editors.open(host, text, signal),
       onDestructive: (host, isDestructive) => session.post({ type: 'terminal-line', host, isDestructive }),
       onPreview: (typed) => session.onPreview(this, typed),

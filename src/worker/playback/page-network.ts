@@ -21,10 +21,11 @@ export class PageNetwork {
 
   /**
    * Sends a request from outside the cluster, on the channel's connection if that is still open. Resolves to null if the
-   * connection ends first, as when the page cancels the request.
+   * connection ends first, as when the page cancels the request. `copied` is the request as it was sent in a copy instead.
    */
-  browse(channel: number, connect: ConnectCall): Promise<CallResult | null> {
-    if (!connect.request.keepAlive) this.closeChannel(channel);
+  browse(channel: number, connect: ConnectCall, copied: ClientConnection | null = null): Promise<CallResult | null> {
+    if (copied || !connect.request.keepAlive) this.closeChannel(channel);
+    if (copied) return Promise.race([copied.result, copied.closed.then(() => null)]);
     const connection =
       this.#channels.get(channel)?.send?.(connect.request) ??
       this.#driver.network('outside').connect(connect, (body) => this.#post({ type: 'channel-pushed', channel, body }));

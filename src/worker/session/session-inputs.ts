@@ -12,6 +12,7 @@ import type { FaultResult } from '../../protocol/faults.ts';
 import type { CallResult, ConnectCall } from '../../protocol/network-call.ts';
 import type { UserAction } from '../../protocol/undo.ts';
 import type { AnswerOf, PageCall, RunResult } from '../../protocol/worker-messages.ts';
+import { MomentCopies } from '../../sandbox/copy/moment-copies.ts';
 import { restoreWorld, type World } from '../../sandbox/simulation/world.ts';
 import { isRead, WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
@@ -206,7 +207,12 @@ export class SessionInputs {
     if (!network) throw new CallError(t`no cluster has been loaded yet`);
     const { method, path } = connect.request;
     if (!isRead({ method })) this.#announce({ kind: 'request', method, path });
-    const answer = network.browse(channel, connect);
+    // A page that the Browser loads must not disturb a lecture's recording, in which time may stand still.
+    const isOnCopy = loaded.lecture?.hasLeft === false && 'User-Agent' in connect.request.headers;
+    if (!isOnCopy) loaded.lecture?.leave();
+    const { platform, crash } = this.#context;
+    const copied = isOnCopy ? new MomentCopies(platform, crash).connect(loaded.travel.shown, 'outside', connect) : null;
+    const answer = network.browse(channel, connect, copied);
     this.#context.wake();
     return loaded.unlessReplaced(answer);
   }

@@ -64,6 +64,7 @@ const loadSheetCalls = () => requiredCode(() => import('./sheet-calls.ts'));
 const loadRoutes = () => requiredCode(() => import('../../stacks/clients/proxied-routes.ts'));
 const loadPlaytests = () => requiredCode(() => import('./playtest-calls.ts'));
 const loadKeeping = () => requiredCode(() => import('./keep-calls.ts'));
+const loadRecording = () => requiredCode(() => import('./recording-calls.ts'));
 const loadChallenges = () => requiredCode(() => import('./challenge-calls.ts'));
 
 /** These control time, which the sides of a comparison share. */
@@ -439,6 +440,10 @@ export class Session {
     'trace-command': async (call) => (await loadSheetCalls()).traceCommand(this.#context, call),
     'read-lecture': async (call) => (await loadKeeping()).read(this.#context, call),
     'replay-lecture': async (call) => (await loadKeeping()).replay(this.#context, call),
+    'open-recording': async (call) => (await loadRecording()).open(this.#context, call),
+    'reach-line': async (call) => (await loadRecording()).reach(this.#context, call),
+    'begin-line': async (call) => (await loadRecording()).begin(this.#context, call),
+    'leave-recording': () => this.#loaded.lecture?.leave(),
     'cancel-playtest': async (call) => (await loadPlaytests()).cancel(call),
     'read-import': async (call) => {
       const { tryImport } = await requiredCode(() => import('../../stacks/import/read-import.ts'));

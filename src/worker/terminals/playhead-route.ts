@@ -194,7 +194,7 @@ export class PlayheadRoute implements ShellInterceptor {
           : this.#waits.on('live end', live.lookUp(name)),
       connect: (call, onPushed) => {
         if (!this.#connectsOnCopy || !isReadOnlyCall(call)) return this.#trackConnection(live.connect(call, onPushed));
-        const connection = this.#copies.connect(travel.shown, host, call);
+        const connection = this.#copies.connect(travel.shown, { machine: host }, call);
         const began = this.#copiedMs;
         void connection.result.then(({ tookMs }) => {
           this.#copiedMs = Math.max(this.#copiedMs, began + tookMs);

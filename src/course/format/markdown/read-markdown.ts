@@ -5,8 +5,9 @@ import type * as v from 'valibot';
 import { lessonScenario } from '../../../content/scenarios/lesson-scenario.ts';
 import { scenarioNamed, scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Start } from '../../../protocol/start.ts';
-import type { Lesson } from '../lesson.ts';
+import { type Lesson, movesOf } from '../lesson.ts';
 import { MAX_LESSON, MAX_STEPS } from '../lesson-schema.ts';
+import { parseMove } from '../move.ts';
 import { checkNoPlaceholder, fillPlaceholders, isPlainQuestion, stepsAsked, valueSetCount } from './attempts.ts';
 import { withoutImageData } from './images.ts';
 import { BadLesson, LessonMistake } from './mistake.ts';
@@ -57,7 +58,8 @@ function readAttempt(
   if (lineCount(source) > MAX_LINES || rawBody.length > MAX_BODY)
     throw new BadLesson(t`This lesson file is too large.`);
   const settings = readYaml(frontMatterSchema, yaml, lineCount(opening) + 1);
-  const { title, about, minutes, view, moment, images, pass, ask, vary, hide } = settings;
+  const { title, about, minutes, view, moment, images, pass, ask, vary, hide, recording, decisions } = settings;
+  const isLecture = Boolean(settings.lecture || recording || decisions);
   const start = scenarioOf(settings);
   // Host names cannot be checked if the lesson starts from a saved session (`moment`) or creates hosts.
   const hosts: KnownHosts =
@@ -80,6 +82,8 @@ function readAttempt(
   const steps = sections
     .slice(1)
     .map(([heading, ...rest]) => readStep(heading as Located<Tokens.Heading>, rest, hosts));
+  if (!isLecture && [...setup.map(parseMove), ...steps.flatMap(movesOf)].some(({ at }) => at !== undefined))
+    throw new LessonMistake(1, t`An action with a time, such as “@12.5”, needs “lecture: true”.`);
   const questions = steps.filter(isPlainQuestion).length;
   if (ask !== undefined && ask > questions)
     throw new LessonMistake(
@@ -97,7 +101,9 @@ function readAttempt(
     ...(minutes !== undefined && { minutes }),
     ...(moment !== undefined && { moment }),
     ...(view && { view }),
-    ...(settings.lecture && { isLecture: true }),
+    ...(isLecture && { isLecture }),
+    ...(recording && { recorded: recording }),
+    ...(decisions && { formerDecisions: decisions }),
     ...(hide && { hide }),
     ...(setup.length > 0 && { setup }),
     ...(pass !== undefined && { pass }),
@@ -115,12 +121,14 @@ function lineOfSetting(frontMatter: string, key: string): number {
   return Math.max(1, frontMatter.split('\n').findIndex((line) => line.startsWith(`${key}:`)) + 1);
 }
 
-function scenarioOf({ title, start, cluster, moment, decisions }: v.InferOutput<typeof frontMatterSchema>): Start {
+function scenarioOf(settings: v.InferOutput<typeof frontMatterSchema>): Start {
+  const { title, start, cluster, moment, recording, decisions } = settings;
   if ([start, cluster, moment].filter((given) => given !== undefined).length > 1)
     throw new LessonMistake(1, t`Give only one of “start”, “cluster” and “moment”.`);
   if (decisions && moment !== undefined) throw new LessonMistake(1, t`“decisions” cannot be used with “moment”.`);
-  const named = start === undefined ? scenarios[0]! : scenarioNamed(start)!;
-  return { ...(cluster ? lessonScenario(title, cluster) : named), ...(decisions && { decisions }) };
+  if (decisions && recording) throw new LessonMistake(1, t`Give only one of “recording” and “decisions”.`);
+  if (cluster) return lessonScenario(title, cluster);
+  return start === undefined ? scenarios[0]! : scenarioNamed(start)!;
 }
 
 /** Reads what precedes the first step: the setup, and files for the home directories. */

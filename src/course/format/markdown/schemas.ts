@@ -18,7 +18,7 @@ import {
 } from '../lesson-schema.ts';
 import { isMove, parseMove } from '../move.ts';
 import { DRAWINGS, PAGE_PARTS, type RequestedDrawings, SWITCHED_LAYERS } from '../page-parts.ts';
-import { decisionsSchema } from './decisions.ts';
+import { formerDecisionsSchema, recordedSchema } from './decisions.ts';
 
 const MAX_LIST = 40;
 const MAX_REPLICAS = 1000;
@@ -124,7 +124,8 @@ export const frontMatterSchema = v.strictObject({
   ),
   cluster: v.optional(cluster),
   moment: v.optional(text(MAX_LESSON)),
-  decisions: v.optional(decisionsSchema),
+  recording: v.optional(recordedSchema),
+  decisions: v.optional(formerDecisionsSchema),
   lecture: v.optional(v.boolean()),
   images: v.optional(list(name, MAX_LIST)),
   pass: v.optional(between(1, 100)),
@@ -196,7 +197,7 @@ const experimentLines = v.optional(
     v.pipe(
       paragraph,
       v.check(
-        (line) => isMove(line) && !line.includes('{{') && ['command', 'fault', 'wait'].includes(parseMove(line).kind),
+        (line) => isMove(line) && !/^@|\{\{/.test(line) && ['command', 'fault', 'wait'].includes(parseMove(line).kind),
         () => t`An experiment takes commands, faults and waits, with the names of hosts.`,
       ),
     ),

@@ -3,7 +3,7 @@ import { Document, isMap, isScalar, isSeq, visit } from 'yaml';
 import { writeFault } from '../../../protocol/fault-syntax.ts';
 import type { Text } from '../blocks.ts';
 import { blocksOf, correctAnswers, type Lesson, type Prediction, type Step } from '../lesson.ts';
-import type { Move } from '../move.ts';
+import { type Move, withTime } from '../move.ts';
 import { VIEWS } from './schemas.ts';
 
 /** Writes what format 1 can hold. A lesson that was read from Markdown has its `source` instead. */
@@ -21,7 +21,9 @@ export function writeMarkdownLesson({ fileId, title, about, start, moment, view,
 }
 
 /** The inverse of `parseMove`. */
-export function writeMove(move: Move): string {
+export const writeMove = (move: Move): string => withTime(writeAction(move), move.at);
+
+function writeAction(move: Move): string {
   switch (move.kind) {
     case 'command':
       return `${move.host}: ${move.command}`;

@@ -171,7 +171,6 @@ function nextIteration(service: Service, now: number): Service {
 
 export function removeService({ tx, leader }: WriteContext, { id, spec }: Service): ControlResult {
   leader.begin('service.removed', [`service:${id}`], { name: spec.annotations.name });
-  leader.decisions.noteServiceRemoval(spec.annotations.name);
   tx.remove('service', id);
   return { ok: true, value: null };
 }

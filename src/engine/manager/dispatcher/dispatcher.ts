@@ -119,9 +119,6 @@ export class Dispatcher implements Subsystem<DispatcherState> {
     for (const node of this.context.store.all('node')) {
       if (node.status.state === 'down') this.countDownToOrphans(node.id);
       else {
-        // Simplified: in a kept lesson, this stands for the write that `expire` has left out.
-        if (this.context.decisions.downAtElection.includes(node.description?.hostname ?? ''))
-          this.requestWrite({ type: 'down', nodeId: node.id, ifUnknown: false });
         hasNodesToMark ||= node.description !== null;
         const grace = this.drawPeriod() * GRACE_PERIODS_UNKNOWN;
         this.state.awaited[node.id] = this.context.now + grace;
@@ -342,20 +339,11 @@ export class Dispatcher implements Subsystem<DispatcherState> {
     const session = this.state.sessions[nodeId];
     if (!session) return;
     session.expiryTimer = null;
-    // Simplified: whether a leader without a majority writes this before it steps down is a race, and the entry counts
-    // if that manager is elected again. A kept lesson leaves the write out, and has the class's result (see `start`).
-    if (session.expiresAt <= this.context.now && this.context.decisions.isLesson && !this.reachesMajority())
-      session.expiresAt = this.context.now + this.period();
     if (session.expiresAt > this.context.now) return this.watchExpiry(nodeId, session);
     delete this.state.sessions[nodeId];
     if (!this.context.store.get('node', nodeId)) return;
     this.traceSilence(nodeId, session.agent.origin, session.heardAt, false);
     this.requestWrite({ type: 'down', nodeId, ifUnknown: false });
-  }
-
-  private reachesMajority(): boolean {
-    const members = this.context.members();
-    return members.filter(({ reachable }) => reachable).length > members.length / 2;
   }
 
   /** Traces that a node known to the previous leader has not registered in time. */

@@ -127,10 +127,6 @@ export function taskRefs(task: Task): ObjectRef[] {
   return refs;
 }
 
-export function slotName({ serviceAnnotations, slot }: Task): string {
-  return `${serviceAnnotations.name}.${slot}`;
-}
-
 /**
  * Returns true if the task differs from its service's current spec. It is not dirty if only the placement changed and
  * its node still satisfies it.

@@ -12,6 +12,7 @@
 import { cached } from '../../../lib/cached.ts';
 import type { EventPayloads, RankedNode } from '../../../protocol/event-payloads.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
+import { PLACEMENT } from '../../../protocol/replay.ts';
 import { MAX_FAILURES, TRACED_NODES, TRACED_REJECTIONS } from '../../../protocol/scheduler-limits.ts';
 import type { Setting } from '../../../protocol/settings.ts';
 import type { Wait } from '../../../protocol/wait.ts';
@@ -20,7 +21,7 @@ import { aboutTasks, decisionOnTasks } from '../../store/concerned.ts';
 import type { Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../store/store.ts';
-import { slotName, taskRefs } from '../orchestrator/task.ts';
+import { taskRefs } from '../orchestrator/task.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
 import { bestNode, buildTree, type DecisionTree, orderedNodes, spread } from './decision-tree.ts';
 import type { FilterName } from './filter.ts';
@@ -37,8 +38,6 @@ const DEBOUNCE: Micros = milliseconds(50);
 const MAX_LATENCY: Micros = seconds(1);
 /** How long a failure counts against a node. */
 const MONITOR_FAILURES: Micros = seconds(5 * 60);
-/** An agent finds a new leader within this time. */
-const REGISTRATION_WAIT: Micros = seconds(15);
 /** How many node comparisons are traced per turn. Beyond that, decisions are traced without detail. */
 const TRACED_COMPARISONS = 20_000;
 /** The base that packs the three ranking criteria into one number. Task counts stay below it. */
@@ -389,27 +388,12 @@ export class Scheduler implements Subsystem<SchedulerState> {
   private repeatPlacements(transaction: Transaction, group: Group): void {
     const nodes = [...this.nodes.values()];
     for (const task of group.tasks.toReversed()) {
-      const host = this.context.decisions.expectedHost(slotName(task), task.id);
+      const host = this.context.decisions.expected(PLACEMENT, slotName(task));
       const info = host && nodes.find((one) => hostname(one) === host && group.pipeline.firstRejection(one) === null);
-      if (!info && !nodes.some((one) => hostname(one) === host && this.waitsFor(one, task))) continue;
+      if (!info) continue;
       group.tasks.splice(group.tasks.indexOf(task), 1);
-      if (info) this.decide(transaction, group, task, info, nodes);
+      this.decide(transaction, group, task, info, nodes);
     }
-  }
-
-  /**
-   * Simplified: after an election the nodes register in any order, so a kept lesson's task waits a little for the node
-   * that it had in class. Returns true if it does, and sets the timer for giving up.
-   */
-  private waitsFor(info: NodeInfo, task: Task): boolean {
-    const { context } = this;
-    const { isLesson, downAtElection } = context.decisions;
-    const { state } = info.node.status;
-    const isExpected = state === 'unknown' || (state === 'down' && downAtElection.includes(hostname(info)));
-    const left = Math.min(REGISTRATION_WAIT, task.status.timestamp + REGISTRATION_WAIT - context.wallClock);
-    if (!isLesson || !isExpected || left <= 0) return false;
-    context.schedule(this.name, left, 'debounce');
-    return true;
   }
 
   /**
@@ -489,7 +473,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     const { state, context } = this;
     const cause = state.unassigned.get(task.id) || state.retryCause || context.cause;
     state.unassigned.delete(task.id);
-    context.decisions.notePlacement(slotName(task), task.id, payload.node);
+    context.decisions.note(PLACEMENT, slotName(task), payload.node);
     this.assign(transaction, task, info, 'scheduler assigned task to node');
     context.begin('scheduler.decision', decisionRefs(task, info), payload, cause);
   }
@@ -585,4 +569,8 @@ function decisionRefs(task: Task, info: NodeInfo): ObjectRef[] {
 /** Failures are counted per service and spec version. The same key groups tasks. */
 function failureKey(task: Task): string {
   return `${task.serviceId}:${task.specVersion}`;
+}
+
+function slotName({ serviceAnnotations, slot }: Task): string {
+  return `${serviceAnnotations.name}.${slot}`;
 }

@@ -8,7 +8,7 @@ import { create } from 'zustand';
 import { i18n } from '#i18n';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { newFileId } from '../../../course/format/lesson-id.ts';
-import { type Draft, type DraftChapter, openingOf, planOf, tickedOf } from '../../../course/keep/draft.ts';
+import { type Draft, type DraftChapter, planOf, tickedOf } from '../../../course/keep/draft.ts';
 import {
   type ChapterChange,
   chapterIdsOf,
@@ -200,8 +200,8 @@ async function write(lecture: Lecture, draft: Draft, replayed: Replayed): Promis
     const masked = await masking;
     if (!isWanted()) return;
     const chapters = tickedOf(masked).map((chapter) => [chapter, replayed.chapters.get(chapter.key)!] as const);
-    const opening = openingOf(lecture, draft);
-    const source = writeKeptLesson({ id: kept.lesson.fileId, title: masked.title, opening, chapters });
+    const [{ opening }, { recorded }] = [lecture, replayed];
+    const source = writeKeptLesson({ id: kept.lesson.fileId, title: masked.title, opening, recorded, chapters });
     const hasMaskedTexts = !deepEqual(masked, draft);
     set({ lesson: markdownDraft(source, kept.lesson.id), isWriting: false, hasMaskedTexts, failure: '' });
     if (kept.isWanted) storeLesson();

@@ -25,15 +25,12 @@ export function verdictOf(draft: Draft, replayed: Replayed | null, lesson: Lesso
     if (problem) return { is: 'broken', text: `${nameOf(chapter, ticked)}: ${problem}`, chapter: key };
   }
   if (lesson.steps.length === 0) return { is: 'broken', text: lesson.about };
-  const difference = replayed.difference ?? replayed.afterPause;
+  const { difference } = replayed;
   if (!difference) return { is: 'same', text: sameText(replayed) };
   const { key } = ticked[difference.chapter]!;
   const title = nameOf(ticked[difference.chapter]!, ticked);
   const reason = differenceText(difference);
-  const text = replayed.difference
-    ? t`The replay differs from “${title}” on. ${reason}`
-    : t`The lesson ends differently if a student pauses before “${title}”. ${reason} Join this chapter to the one before it.`;
-  return { is: 'differs', text, chapter: key };
+  return { is: 'differs', text: t`The replay differs from “${title}” on. ${reason}`, chapter: key };
 }
 
 function nameOf(chapter: DraftChapter, ticked: readonly DraftChapter[]): string {

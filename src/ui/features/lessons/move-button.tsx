@@ -13,7 +13,9 @@ import { Code } from '../../components/code.tsx';
 import { CommandBlockButton } from '../../components/command-block.tsx';
 import { choice } from '../../components/control-classes.ts';
 import { singlePress } from '../../components/single-press.ts';
+import { playChapter } from '../../player/play/lesson-controller.ts';
 import { type ActionOutcome, failureText, interruptHosts, performMove } from '../../player/play/lesson-moves.ts';
+import { hasLeftRecording, useRecording } from '../../player/play/recording-player.ts';
 import { releaseTime } from '../../player/play/step-presentation.ts';
 import { afterLeavingStory } from '../../player/play/step-request.ts';
 import { type LessonState, stepOf, updateVisit, useLesson, visitOf } from '../../player/store/lesson-store.ts';
@@ -27,15 +29,25 @@ import { commandsSeenBefore } from './seen-commands.ts';
 
 const icons = { command: CornerDownLeft, fault: Zap, wait: Clock3, request: Send, clients: Users };
 
-/** `position` identifies the button within its step, and is the key under which its outcome is stored. */
-export function MoveButton({ move: writtenMove, position }: { move: Move; position: string }): JSX.Element {
+interface Props {
+  move: Move;
+  /** Identifies the button within its step, and is the key under which its outcome is stored. */
+  position: string;
+  /** In a lecture's chapter, its index in the recording. */
+  line: number | null;
+}
+
+export function MoveButton({ move: writtenMove, position, line }: Props): JSX.Element {
   const startSnapshot = useLesson((state) => visitOf(state).start) ?? useCluster.getState().snapshot;
   const isBusy = useLesson((state) => state.busy !== null);
   // `running` and `refused` are temporary, so they are local state. Final outcomes are kept in the lesson store.
   const [attempt, setAttempt] = useState<'running' | 'refused' | null>(null);
   const lastRun = useLesson((state) => visitOf(state).outcomes[position]);
   const wasUndone = useCluster((state) => lastRun !== undefined && isUndone(state, lastRun.serial));
-  const phase = attempt ?? (lastRun && !wasUndone ? lastRun.outcome : 'new');
+  const recorded = useRecording(({ state }) =>
+    state && line !== null && line < state.next ? (state.outcomes[line] ?? 'running') : 'new',
+  );
+  const phase = attempt ?? (lastRun && !wasUndone ? lastRun.outcome : recorded);
   const move = startSnapshot ? resolveHostPlaceholders(writtenMove, startSnapshot) : writtenMove;
   const faded = useMemo(
     () => (writtenMove.kind === 'command' ? fadedCommand(writtenMove.command) : null),
@@ -43,7 +55,7 @@ export function MoveButton({ move: writtenMove, position }: { move: Move; positi
   );
   // The command is offered as a button, with gaps to fill in, or as an instruction to type it.
   const form = useLesson((state) =>
-    faded && state.lesson && !isStepOver(state)
+    faded && line === null && state.lesson && !isStepOver(state)
       ? commandFormOf(faded, commandsSeenBefore(state.lesson.id, state.progress))
       : 'button',
   );
@@ -80,7 +92,12 @@ export function MoveButton({ move: writtenMove, position }: { move: Move; positi
     pendingOutcome.current = ending;
     setAttempt((await ending) === 'refused' ? 'refused' : null);
   };
-  const press = (): Promise<void> => afterLeavingStory(runMove);
+  // A line that has been played, or is pressed on the student's own branch, is an action of the student's.
+  const press = (): Promise<void> => {
+    const { stepIndex, reached } = useLesson.getState();
+    const isNext = line !== null && recorded === 'new' && stepIndex === reached && !hasLeftRecording();
+    return isNext ? playChapter(line) : afterLeavingStory(runMove);
+  };
   // Ctrl+C also discards the queued command, so it is typed again.
   const interrupt = async (): Promise<void> => {
     interruptHosts([move]);

@@ -4,12 +4,14 @@ import { t } from '@lingui/core/macro';
 import { History, TriangleAlert } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Obstacle } from '../../../course/dead-ends/obstacle.ts';
+import { isChapter } from '../../../course/format/recording.ts';
 import { accentNote } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { restoreCluster } from '../../player/play/lesson-controller.ts';
 import { type RestoreReason, useObstacle } from '../../player/play/obstacle-store.ts';
+import { hasLeftRecording, useRecording } from '../../player/play/recording-player.ts';
 import { hidesRemedies } from '../../player/play/remedy-rule.ts';
-import { useLesson, visitOf } from '../../player/store/lesson-store.ts';
+import { stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
 import { DeadEndNote } from './dead-end-note.tsx';
 
 export function ObstacleNotice({ className }: { className: string }): JSX.Element {
@@ -18,19 +20,25 @@ export function ObstacleNotice({ className }: { className: string }): JSX.Elemen
   const restored = useObstacle((state) => state.restored);
   const isCurrent = useLesson((state) => state.stepIndex === state.reached);
   const isConfirmationOutdated = useLesson(
-    (state) => restored !== 'solution' && state.busy === null && visitOf(state).isDone,
+    (state) => restored !== 'solution' && restored !== 'recording' && state.busy === null && visitOf(state).isDone,
   );
   const isRestoring = useLesson((state) => state.busy === 'beginning');
+  const isOnBranch = useRecording(hasLeftRecording);
+  const isInChapter = useLesson((state) => isChapter(state.lesson, stepOf(state)));
   return (
     <div role="status" className={`flex-none text-small wrap-anywhere ${className}`}>
       {isCurrent && obstacle && <Warning obstacle={obstacle} />}
       {isCurrent && !obstacle && differs && (
         <p className="mt-1.5 text-t2">{t`Your cluster differs from the lesson's, so this text may not match it.`}</p>
       )}
-      {isCurrent && !obstacle && restored && !isConfirmationOutdated && (
+      {isCurrent && isInChapter && isOnBranch && (
+        <p
+          className={`mt-1.5 ${accentNote}`}
+        >{t`You are on your own branch. Next returns to the class's recording.`}</p>
+      )}
+      {isCurrent && !obstacle && restored && !isConfirmationOutdated && !(isInChapter && isOnBranch) && (
         <p className={`mt-1.5 ${accentNote}`}>
-          {reasonText(restored)}{' '}
-          {isRestoring ? t`Restoring the cluster…` : t`The cluster was restored to the start of this step.`}
+          {reasonText(restored)} {isRestoring ? t`Restoring the cluster…` : restoredText(restored)}
         </p>
       )}
     </div>
@@ -63,6 +71,11 @@ function Warning({ obstacle: { isCertain, symptoms, remedy } }: { obstacle: Obst
     </DeadEndNote>
   );
 }
+
+const restoredText = (reason: RestoreReason): string =>
+  reason === 'recording'
+    ? t`You are back on the class's recording.`
+    : t`The cluster was restored to the start of this step.`;
 
 function reasonText(reason: RestoreReason): string {
   if (reason === 'solution') return t`The solution is shown from the start of the step.`;

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Play, RotateCcw } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
 import { type Step, solutionOf } from '../../../course/format/lesson.ts';
+import { isChapter } from '../../../course/format/recording.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import { onClicker } from '../../actions/clicker.ts';
 import { replayStory } from '../../actions/replay-story.ts';
@@ -42,10 +43,8 @@ export function StepFooter({ step, className }: { step: Step; className: string 
   const isReady = useLesson(canContinue);
   const offersHelp = step.goals !== undefined && !isDone && !isAwaitingAnswer;
   const solution = solutionOf(step).length > 0 ? { tooltip: t`Run the solution`, show: showSolution } : null;
-  const isChapter =
-    useLesson((state) => state.lesson?.isLecture && state.stepIndex === state.reached) &&
-    !step.goals &&
-    !isAwaitingAnswer;
+  const isPlayable =
+    useLesson((state) => isChapter(state.lesson, step) && state.stepIndex === state.reached) && !isAwaitingAnswer;
   const next = useNextFocus(isReady);
   const back = useRef<HTMLButtonElement>(null);
   useEffect(
@@ -74,11 +73,11 @@ export function StepFooter({ step, className }: { step: Step; className: string 
         >
           {t`Back`}
         </Button>
-        {offersHelp && <HelpButtons isBusy={isBusy || isChecking} solution={solution} />}
-        {isChapter && solution && (
+        {offersHelp && !isPlayable && <HelpButtons isBusy={isBusy || isChecking} solution={solution} />}
+        {isPlayable && solution && (
           <Button icon={Play} disabled={isBusy} onClick={() => void playChapter()}>{t`Play this step`}</Button>
         )}
-        {isChapter && (
+        {isPlayable && (
           <IconButton
             data-destructive
             icon={RotateCcw}
@@ -88,7 +87,7 @@ export function StepFooter({ step, className }: { step: Step; className: string 
           />
         )}
         {story && <Button disabled={isBusy} onClick={() => void replayStory(story)}>{t`Watch again`}</Button>}
-        {step.goals && !isAwaitingAnswer && (
+        {step.goals && !isAwaitingAnswer && !isPlayable && (
           <div className="flex desktop:hidden">
             <GoalControls isCompact />
           </div>

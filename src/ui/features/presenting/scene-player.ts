@@ -5,6 +5,7 @@
 import { t } from '@lingui/core/macro';
 import { resolveFault } from '../../../course/format/fault-text.ts';
 import { type Move, parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';
+import { type Recording, stretchOf } from '../../../course/format/recording.ts';
 import { type Scene, sceneMoves } from '../../../course/talks/scene.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Fault } from '../../../protocol/faults.ts';
@@ -14,16 +15,15 @@ import { faultCommand } from '../../actions/fault-command.ts';
 import { setClientRate } from '../../actions/quick-actions.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { latestSnapshot, performSilently, withJoinTokens } from '../../player/play/lesson-moves.ts';
+import { hasLeftRecording, openRecording, playLines, reachLine } from '../../player/play/recording-player.ts';
+import { now, type TimeSignals, watchUntil } from '../../player/play/scripted-time.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { setTerminalHost } from '../../state/dock.ts';
 import { ensureSession, printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import { call, causeFault, onCommandRun, onFaultCaused, send } from '../../state/worker-client.ts';
 
 /** The signals and callbacks of one run of the player. */
-export interface Playback {
-  abandon: AbortSignal;
-  /** Fast-forwards the rest of the run. */
-  skip: AbortSignal;
+export interface Playback extends TimeSignals {
   /** Called before each step's first action, with the time. */
   onStep(at: Micros): void;
   /** Called when a command has been printed in the terminal of `host`. */
@@ -54,12 +54,10 @@ export function onOtherAction(listener: (fault?: Fault) => void): () => void {
   };
 }
 
-const now = async (): Promise<Micros> => (await call({ call: 'moment' })).now;
-
-/** Returns a text that changes whenever the cluster is replaced, its time moves or an event happens in it. */
+/** Returns a text that changes whenever the cluster is replaced, its time moves, or something happens in it. */
 async function clusterFingerprint(): Promise<string> {
   const { now, eventCount } = await call({ call: 'moment' });
-  return `${useCluster.getState().sessionNumber} ${now} ${eventCount}`;
+  return `${useCluster.getState().sessionNumber} ${now} ${eventCount} ${hasLeftRecording()}`;
 }
 
 /** Leaves the cluster paused, with the scene's first `steps` steps played. */
@@ -74,6 +72,10 @@ export async function reachStep(scene: Scene, steps: number, playback: Playback)
   if (scene.moment === undefined) await call({ call: 'load', start: scene.start, paused: true, clients });
   else if (!(await openSession({ link: scene.moment }))) throw new Error(t`The saved cluster could not be opened.`);
   send({ type: 'time', playing: false });
+  if (scene.recording) {
+    await openRecording(scene.recording);
+    return reachChapter(scene, scene.recording, steps, playback);
+  }
   for (const text of scene.setup ?? []) {
     if (playback.abandon.aborted) return;
     const move = parseMove(text);
@@ -85,9 +87,29 @@ export async function reachStep(scene: Scene, steps: number, playback: Playback)
     await playStep(scene, index, { ...playback, skip: AbortSignal.abort() });
 }
 
+async function reachChapter(scene: Scene, recording: Recording, step: number, { abandon }: Playback): Promise<void> {
+  if (abandon.aborted || !(await reachLine(stretchOf(recording, step).first, false)) || abandon.aborted) return;
+  lastReached = { scene, steps: step, state: await clusterFingerprint() };
+}
+
+async function playChapter(scene: Scene, recording: Recording, step: number, playback: Playback): Promise<void> {
+  const { first, end } = stretchOf(recording, step);
+  await reachLine(first, first < end);
+  playback.onStep(await now());
+  const announce = async (move: Move): Promise<void> => {
+    const snapshot = await latestSnapshot();
+    if (move.kind === 'command') setTerminalHost(move.host);
+    const host = move.kind === 'fault' ? printFault(resolveFault(move.fault, snapshot), snapshot) : null;
+    if (move.kind === 'command' || host) playback.onCommand(move.kind === 'command' ? move.host : host!);
+  };
+  if (await playLines(recording, first, end, playback, announce))
+    await reachChapter(scene, recording, step + 1, playback);
+}
+
 /** Plays a step, which must have been reached. Throws if the cluster refuses one of its faults. */
 export async function playStep(scene: Scene, index: number, playback: Playback): Promise<void> {
   lastReached = null;
+  if (scene.recording) return playChapter(scene, scene.recording, index, playback);
   const start = await latestSnapshot();
   playback.onStep(start.now);
   for (const move of sceneMoves(scene.steps[index]!)) {
@@ -154,36 +176,6 @@ async function finishCommand(host: string, playback: Playback): Promise<void> {
   }
 }
 
-/** Lets exactly `seconds` of virtual time pass, at the pace of the captions unless the step is skipped. */
-async function waitFor(seconds: number, { abandon, skip }: Playback): Promise<void> {
-  const until = (await now()) + Math.round(seconds * 1e6);
-  if (seconds > 0) await playUntil(until, AbortSignal.any([abandon, skip]));
-  // A pause lets the worker finish its frame, and an advance waits for that. Only then does the clock stand still.
-  await call({ call: 'advance', seconds: 0 });
-  // A breakpoint ends an advance early.
-  for (let remaining = until - (await now()); remaining > 0 && !abandon.aborted; remaining = until - (await now()))
-    await call({ call: 'advance', seconds: remaining / 1e6 });
-}
-
-let timeDriver: ((until: Micros) => Promise<void>) | undefined;
-
-/** Replaces the way in which waits are played. An export advances frame by frame, while time stays paused. */
-export function setTimeDriver(step: typeof timeDriver): void {
-  timeDriver = step;
-}
-
-function playUntil(until: Micros, signal: AbortSignal): Promise<void> {
-  if (signal.aborted) return Promise.resolve();
-  if (timeDriver) return timeDriver(until);
-  send({ type: 'time', pauseAt: until, playing: true });
-  return new Promise((resolve) => {
-    const end = (): void => {
-      stopWatching();
-      signal.removeEventListener('abort', end);
-      send({ type: 'time', pauseAt: null, playing: false });
-      resolve();
-    };
-    const stopWatching = useCluster.subscribe(({ snapshot }) => (snapshot?.now ?? 0) >= until && end());
-    signal.addEventListener('abort', end);
-  });
+async function waitFor(seconds: number, playback: Playback): Promise<void> {
+  await watchUntil((await now()) + Math.round(seconds * 1e6), playback);
 }

@@ -4,6 +4,7 @@
  *
  *   move       one scripted action, such as a command, a fault or a wait
  *   opening    the moves of a step's `run`, which play when the step is first shown
+ *   chapter    a step of a lecture that its recording plays (`chapters.ts`)
  *   visit      the learner's progress in one step
  *   story      the caption's narration of what an action has caused
  *   drift      how the cluster differs from what the lesson expects
@@ -12,8 +13,9 @@
  */
 
 import { readDrift } from '../../../course/dead-ends/drift.ts';
-import { buttonsOf, completingStep, type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
+import { completingStep, type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
 import { type Move, parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';
+import { isChapter } from '../../../course/format/recording.ts';
 import { INCIDENT_COUNT, INCIDENT_STEPS, incident, isIncident } from '../../../course/incidents/incident.ts';
 import { isPuzzle } from '../../../course/outline.ts';
 import { mustWatchToEnd } from '../../../course/steps/prediction-timing.ts';
@@ -25,7 +27,7 @@ import { forgetResumption, hasLesson, prepareResumedActivity, useActivity } from
 import { enterHistory } from '../../state/activity/browser-history.ts';
 import { atActivityEnd, duringActivity, enterActivity, leaveActivity } from '../../state/activity/switching.ts';
 import { setClusterOwner } from '../../state/cluster-owner.ts';
-import { isUndone, onNewSession, useCluster } from '../../state/cluster-store.ts';
+import { onNewSession, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { choosePanel, closeGuide, expandPanel, showGuide } from '../../state/dock.ts';
 import { waitForClusterState } from '../../state/first-paint.ts';
@@ -69,6 +71,15 @@ import {
 import { readOutcomes } from '../store/move-outcomes.ts';
 import { historyFrom, readHistory } from '../store/step-history.ts';
 import { isWrittenHere } from '../store/user-lessons.ts';
+import {
+  holdTime,
+  isChapterOver,
+  leaveRecording,
+  linesToPlay,
+  playChapterLines,
+  playChaptersBefore,
+  reachStep,
+} from './chapters.ts';
 import { stopWatchingGoals, watchGoals, wereGoalsMet } from './goal-watch.ts';
 import { hideFault, isDiagnosing } from './incident-state.ts';
 import {
@@ -255,8 +266,11 @@ async function playUpTo(lesson: Lesson, steps: number, signal: AbortSignal): Pro
   const stepStarts: Snapshot[] = [];
   await unlessAborted(signal, loadLessonCluster(lesson, signal));
   useCluster.getState().setView(lesson.view ?? 'cluster');
-  if (lesson.setup) await unlessAborted(signal, runSetup(lesson.setup, signal));
-  for (const step of lesson.steps.slice(0, steps)) stepStarts.push(await replayStep(step, signal));
+  if (lesson.isLecture) stepStarts.push(...(await playChaptersBefore(lesson, steps, signal)));
+  else {
+    if (lesson.setup) await unlessAborted(signal, runSetup(lesson.setup, signal));
+    for (const step of lesson.steps.slice(0, steps)) stepStarts.push(await replayStep(step, signal));
+  }
   const { eventCount } = await latestSnapshot();
   // The page's snapshot lags behind, and the setup must not count towards the first step's goals.
   await waitForClusterState(() => shownEventCount() >= eventCount, signal);
@@ -372,19 +386,24 @@ function openStep(index: number): void {
   const isRepair = lesson !== null && isIncident(lesson) && index === INCIDENT_STEPS.repair;
   if (!lesson) return;
   if (index < reached || visits[index]) return revisit(index);
-  const needsNewCluster = challengeAt(get(), index) || (lesson.isLecture && !isAsInClass(get()));
-  if (!isRepair && needsNewCluster) void withFilesPreserved(() => enterInNewCluster(lesson, index));
+  if (!isRepair && challengeAt(get(), index)) void withFilesPreserved(() => enterInNewCluster(lesson, index));
+  else if (lesson.isLecture) void enterChapter(lesson, index);
   else if (lesson.steps[index]?.run) void withFilesPreserved(() => showStep(index));
   else void showStep(index);
 }
 
-/** Returns false if the student has left out an action of the furthest step, or has changed the cluster besides. */
-function isAsInClass(state: LessonState): boolean {
-  const step = state.lesson?.steps[state.reached];
-  const { outcomes, hasRunSolution } = visitOf(state, state.reached);
-  if (!step || step.kind === 'challenge') return true;
-  const done = Object.values(outcomes).filter(({ serial }) => !isUndone(useCluster.getState(), serial));
-  return (hasRunSolution || done.length >= buttonsOf(step).length) && !hasDrifted();
+/** Skips what is left of the recording before a step. From the student's own branch, it returns to the recording. */
+async function enterChapter(lesson: Lesson, index: number): Promise<void> {
+  stopWatchingGoals();
+  setBusy('running');
+  const isReached = await runJob((signal) => reachStep(lesson, index, signal));
+  if (isReached === undefined) return;
+  if (isReached) {
+    setBusy(null);
+    return showStep(index);
+  }
+  await withFilesPreserved(() => enterInNewCluster(lesson, index));
+  if (get().lesson === lesson && get().reached === index) setRestored('recording');
 }
 
 function revisit(index: number): void {
@@ -451,10 +470,16 @@ function startVisit(index: number, saved?: Partial<StepVisit>): void {
 /** Performs the actions of the step's `run`, and then lets time pass as the step asks. */
 async function playOpening(signal: AbortSignal): Promise<void> {
   const step = stepOf(get());
+  const { lesson } = get();
   if (!step) return;
+  if (isChapter(lesson, step)) {
+    holdTime();
+    return followEarlierRequest();
+  }
+  if (lesson?.isLecture) await unlessAborted(signal, leaveRecording());
   runTime(step.time);
-  // The cluster of a graded challenge has been prepared with these actions.
-  if (step.run && !challengeAt(get(), get().stepIndex)) {
+  // The cluster of a graded challenge has been prepared with these actions, and a lecture's recording has them.
+  if (step.run && !lesson?.isLecture && !challengeAt(get(), get().stepIndex)) {
     await playMoves(step.run.map(parseMove), 'running', signal);
     await unlessAborted(signal, recordOpeningEnd());
     // Brings the unread text back to the front, because on a phone a command has covered it with the terminal.
@@ -505,6 +530,7 @@ function openNextStep(): void {
   if (stepIndex + 1 < lesson.steps.length) return openStep(stepIndex + 1);
   const { length } = lesson.steps;
   stopWatching();
+  if (lesson.isLecture) void leaveRecording();
   releaseTime();
   clearStepSettings();
   recordCompletion(lesson);
@@ -525,7 +551,7 @@ async function rewindStep(signal: AbortSignal): Promise<void> {
   const step = stepOf(get());
   if (!lesson || !step) return;
   // A `foul` is a broken rule of a puzzle.
-  if (challengeAt(get(), stepIndex) || get().watched.foul === 'before-start')
+  if (challengeAt(get(), stepIndex) || lesson.isLecture || get().watched.foul === 'before-start')
     return void (await rebuildStep('asked', signal));
   const beganAfter = visitOf(get()).start?.eventCount ?? 0;
   stopWatchingGoals();
@@ -574,17 +600,24 @@ async function playSolution(lesson: Lesson, step: Step, signal: AbortSignal): Pr
   await playMoves(solutionOf(step), 'showing', signal);
 }
 
-/** Plays all actions of a lecture's step, from its start. */
-export async function playChapter(): Promise<void> {
+/** Plays a lecture's step to its end, or `through` one line of the recording. */
+export async function playChapter(through?: number): Promise<void> {
+  const { lesson, stepIndex, busy } = get();
   const step = stepOf(get());
-  if (!step || get().busy) return;
+  if (!lesson || !step || busy) return;
   const play = async (signal: AbortSignal): Promise<void> => {
-    const { outcomes, hasRunSolution } = visitOf(get());
-    const hasBegun = hasRunSolution || Object.keys(outcomes).length > 0 || hasDrifted();
-    if (hasBegun && !(await rebuildStep('asked', signal))) return;
-    updateVisit(get().stepIndex, { hasRunSolution: true });
-    playUnlessHeld();
-    await playMoves(buttonsOf(step), 'showing', signal);
+    setBusy('showing');
+    const { first, end, isReached } = await unlessAborted(signal, linesToPlay(lesson, stepIndex, through));
+    if (!isReached && !(await rebuildStep('recording', signal))) return;
+    setBusy('showing');
+    // The student's files return before the recording goes on, so that its own are not taken for theirs.
+    await unlessAborted(signal, restoreFiles());
+    const isPlayed = await playChapterLines(lesson, first, end, signal);
+    // The recording has shown what the goals describe, even if the class went on before all had settled.
+    if (isPlayed && isChapterOver(lesson, stepIndex)) updateVisit(stepIndex, { isDone: true, isStoryPlaying: false });
+    setBusy(null);
+    const { browserRequest } = get();
+    if (step.url && browserRequest) requestBrowserPage(browserRequest.url);
   };
   await afterLeavingStory(() => withFilesPreserved(() => runJob(play)));
 }

@@ -3,8 +3,8 @@ import { create } from 'zustand';
 import type { Drift } from '../../../course/dead-ends/drift.ts';
 import type { Obstacle } from '../../../course/dead-ends/obstacle.ts';
 
-/** What has led to restoring the cluster: the notice's button, "Show me" or "Restart the step". */
-export type RestoreReason = 'asked' | 'solution' | 'restart';
+/** What has led to restoring the cluster: the notice's button, "Show me", "Restart the step", or a lecture that goes on. */
+export type RestoreReason = 'asked' | 'solution' | 'restart' | 'recording';
 
 export interface ObstacleState {
   obstacle: Obstacle | null;

@@ -7,6 +7,7 @@
 import { DriftWatch, initialDrift } from '../../../course/dead-ends/drift.ts';
 import { obstacleOf } from '../../../course/dead-ends/obstacle.ts';
 import { type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
+import { isChapter } from '../../../course/format/recording.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
@@ -91,6 +92,8 @@ function currentObstacle(): ReturnType<typeof obstacleOf> {
   const { snapshot } = cluster;
   if (!watching || !snapshot || isPast(cluster) || state.busy || state.review || visitOf(state, state.reached).isDone)
     return null;
+  // Playing a chapter returns to the recording.
+  if (isChapter(state.lesson, watching.step)) return null;
   const { differences } = watching.watch;
   const obstacle = obstacleOf(watching.step, state.watched.goals, differences, snapshot);
   if (!obstacle) {

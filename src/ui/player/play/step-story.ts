@@ -3,6 +3,7 @@
  * prediction is judged, and its step can be left, only after that. With `time: decisions`, time also pauses at each
  * decision in the story.
  */
+import { isChapter } from '../../../course/format/recording.ts';
 import { hasSettled } from '../../../course/goals/settled.ts';
 import { mustWatchToEnd } from '../../../course/steps/prediction-timing.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -50,7 +51,9 @@ export function updateStoryProgress(): void {
   if (!mustWatchToEnd(lesson, reached) || isStepComplete(state, reached)) return;
   if (review || busy === 'beginning' || (isPast(cluster) && !isFollowing(cluster))) return;
   const story = storySince(visit.start, snapshot);
-  const isUnfolding = busy === 'showing' || (!hasMovedOn(visit, snapshot) && isStoryPlaying(cluster, snapshot, story));
+  // A lecture's recording decides for how long a chapter is watched.
+  const awaitsStory = !isChapter(lesson, lesson.steps[reached]) && !hasMovedOn(visit, snapshot);
+  const isUnfolding = busy === 'showing' || (awaitsStory && isStoryPlaying(cluster, snapshot, story));
   if (isUnfolding !== Boolean(visit.isStoryPlaying))
     updateVisit(reached, { isStoryPlaying: isUnfolding, story: story ?? undefined });
 }

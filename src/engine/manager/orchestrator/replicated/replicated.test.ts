@@ -6,7 +6,6 @@ import {
   testService,
   testTask,
 } from '../../../../testing/fixtures/manager/test-objects.ts';
-import { DecisionLog, initialDecisions } from '../../../kernel/decisions.ts';
 import { seconds } from '../../../kernel/time.ts';
 import type { Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
@@ -91,8 +90,7 @@ describe('the order in which slots are kept', () => {
     ['those on no node go first of all', [slot(1, '', 'pending'), slot(2, 'a'), slot(3, 'a')], [2, 3, 1]],
     ['as do slots with two tasks', [[...slot(1, 'a'), ...slot(1, 'b')], slot(2, 'c')], [2, 1]],
   ])('%s', (_, given, expected) => {
-    const unsteered = new DecisionLog(initialDecisions());
-    expect(slotsToKeepFirst(given, unsteered).map((tasks) => tasks[0]!.slot)).toEqual(expected);
+    expect(slotsToKeepFirst(given).map((tasks) => tasks[0]!.slot)).toEqual(expected);
   });
 });
 

@@ -21,7 +21,6 @@ import {
   isTerminal,
   newTask,
   setDesiredState,
-  slotName,
   taskRefs,
 } from '../task.ts';
 import { slotsToKeepFirst } from './scale-down.ts';
@@ -153,7 +152,7 @@ export class ReplicatedOrchestrator extends Orchestrator<ReplicatedState> {
       else dead.push(...tasks);
     }
     const ordered = running.filter((tasks) => tasks !== undefined);
-    const kept = wanted < ordered.length ? slotsToKeepFirst(ordered, this.context.decisions) : ordered;
+    const kept = wanted < ordered.length ? slotsToKeepFirst(ordered) : ordered;
     this.updates.update(transaction, service, kept.slice(0, wanted), cause);
     const surplus = kept.slice(wanted).flat();
     const added = new Set<number>();
@@ -193,7 +192,6 @@ export class ReplicatedOrchestrator extends Orchestrator<ReplicatedState> {
     for (const task of surplus) {
       if (transaction.size >= CHANGES_PER_TURN) return false;
       setDesiredState(this.context, transaction, task, TaskState.remove, { code: 'scaled-down' }, cause);
-      this.context.decisions.noteRemoval(slotName(task));
     }
     return true;
   }

@@ -22,7 +22,7 @@ import type { StoreEvent, StoreReader, Transaction } from '../../../store/store.
 import type { LeaderContext } from '../../subsystem.ts';
 import { DEFAULT_STOP_GRACE, isJob, isPerNode } from '../service.ts';
 import { slotKey } from '../slot.ts';
-import { createTask, isTaskDirty, isTerminal, newTask, setDesiredState, taskRefs, taskTimestamp } from '../task.ts';
+import { createTask, isTerminal, newTask, setDesiredState, taskRefs, taskTimestamp } from '../task.ts';
 
 /** How long a replacement waits for the old task to stop. */
 const OLD_TASK_TIMEOUT: Micros = seconds(60);
@@ -60,9 +60,6 @@ export interface RestartState {
 export function initialRestarts(): RestartState {
   return { delays: new Map(), history: new Map() };
 }
-
-/** The reasons for replacing a task that has ended by itself. */
-const OWN_ENDS: readonly TaskReason['code'][] = ['task-error', 'task-stopped', 'failed', 'failed-during-delay'];
 
 /** The data of its timers. */
 interface TimerData {
@@ -112,8 +109,6 @@ export class RestartSupervisor {
       jobIteration: isJob(service) ? service.jobIteration : null,
     };
     createTask(this.context, transaction, replacement, { code: 'replaces', task: task.id, because: why }, cause);
-    if (!isPerNode(service) && !isTaskDirty(service, task, undefined))
-      this.context.decisions.noteReplacement(replacement.id, OWN_ENDS.includes(why.code) ? 'restart' : 'move');
     this.recordRestart(service, replacement);
     const mustWaitForStop = node?.status.state !== 'down' && task.status.state <= TaskState.running;
     // The tasks of a drained node skip the delay, because they did not fail.

@@ -8,12 +8,12 @@ import { dispatchClick } from '../../../actions/clicker.ts';
 import { seekStory } from '../../../actions/follow-request.ts';
 import { setStepByStep } from '../../../actions/step-by-step.ts';
 import type { ExportJob } from '../../../components/export-job.tsx';
+import { setTimeDriver } from '../../../player/play/scripted-time.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { nextFrame } from '../../../state/first-paint.ts';
 import { useStories } from '../../../state/stories.ts';
 import { untilPainted } from '../../../views/shared/painted.ts';
 import { beginTalk, isBusy, passExperiment, usePresenter } from '../presenter-state.ts';
-import { setTimeDriver } from '../scene-player.ts';
 import { showStoryStep } from '../scene-story.ts';
 
 interface SceneVisitor {
