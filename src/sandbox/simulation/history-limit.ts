@@ -49,7 +49,7 @@ export class HistoryLimit {
     if (overdue.length > 0)
       this.#stop(
         overdue,
-        t`This command was stopped, because the cluster's history is nearly full. Everything so far is kept, and shorter commands still work. For steady requests, use “Clients”, which takes no room. Undo frees the room that a command took.`,
+        t`This command was stopped, because the cluster's history is nearly full. Everything so far is kept, and shorter commands still work. For steady requests, use “Clients”, which takes no room. To get the room back, continue from an earlier point on the time bar.`,
       );
   }
 
@@ -57,7 +57,7 @@ export class HistoryLimit {
   refusal(): string | null {
     const { recording, mayRefuse } = this.#options;
     if (!mayRefuse || recording().inputs.length < FULL_INPUTS) return null;
-    const reason = t`The cluster's history is full, so it takes no further request or fault. Everything so far is kept. To go on, press Undo or “Start over with my files”.`;
+    const reason = t`The cluster's history is full, so it takes no further request or fault. Everything so far is kept. Continue from an earlier point on the time bar, or press “Start over with my files”.`;
     this.#stop([...this.#running.keys()], reason);
     return reason;
   }

@@ -55,7 +55,10 @@ test('at the very end, commands and faults are refused until Undo makes room', a
   await run(tab, 'for n in $(seq 900); do docker config create c$n /etc/hostname; done');
   const length = await lengthOf(tab);
   const refused = await run(tab, 'docker rm -f web');
-  expect(refused).toMatchObject({ exit: 130, screen: expect.stringMatching(/^swarmscope: [^$]*Undo[^$]*files”\.$/) });
+  expect(refused).toMatchObject({
+    exit: 130,
+    screen: expect.stringMatching(/^swarmscope: [^$]*time bar[^$]*files”\.$/),
+  });
   const fault = { kind: 'power-off', machine: 'node1' };
   expect(JSON.stringify(await tab.call({ call: 'fault', fault }))).toContain('history is full');
   expect((await run(tab, 'echo still > note; cat note')).screen).toBe('still');
@@ -63,4 +66,18 @@ test('at the very end, commands and faults are refused until Undo makes room', a
   expect((await tab.call({ call: 'undo' })).action).toMatchObject({ command: expect.stringContaining('seq 900') });
   expect((await run(tab, 'docker rm -f web')).screen).toBe('web');
   expect(notices(tab)).not.toContain('history-full');
+});
+
+// Such a loop changes nothing, so Undo does not take it back.
+test('an earlier point on the time bar has the room that a loop of curl took', async () => {
+  const tab = await withRoomFor(700);
+  await run(tab, 'sleep 2');
+  const { now } = (await tab.call({ call: 'snapshot' })).snapshot;
+  await run(tab, 'while true; do curl -s -o /dev/null localhost; done');
+  expect(await run(tab, 'docker rm -f web')).toMatchObject({ exit: 130 });
+  await tab.call({ call: 'look', target: { at: now - 1e6 } });
+  expect((await run(tab, 'docker rm -f web')).screen).toBe('web');
+  expect(await tab.call({ call: 'open', moment: { file: (await share(tab)).file } })).toMatchObject({
+    replay: { match: 'exact' },
+  });
 });

@@ -119,7 +119,7 @@ function noticeText(notice: AutosaveNotice, isChosen: boolean): string | null {
         : t`Your last cluster cannot be opened, but it has not been deleted. ${reason}`;
     }
     case 'history short':
-      return t`This cluster's history is running out of room, so something was stopped. Everything so far is saved. Undo makes room again. If you start over, this cluster stays in My work.`;
+      return t`This cluster's history is running out of room, so something was stopped. Everything so far is saved. For more room, continue from an earlier point on the time bar, or start over. This cluster stays in My work.`;
     case 'history full':
       return t`This cluster's history is full, so it can no longer be shared, undone or saved. A reload goes back to this time. Your files are still saved.`;
     case 'beside newer':
