@@ -76,6 +76,7 @@ import {
   initialHighlights,
 } from './snapshot/highlights.ts';
 import { initialRecentMessages, RecentMessages, type RecentMessagesState } from './snapshot/recent-messages.ts';
+import { dataFolderOf } from './snapshot/service-rows.ts';
 import { SnapshotBuilder } from './snapshot-builder.ts';
 import { type Luck, vary } from './vary.ts';
 
@@ -572,6 +573,17 @@ export class Cluster {
   judgeNode(taskId: string, nodeId: string): readonly NodeRejection[] | null {
     const manager = shownManager(this.machines);
     return manager && judgeNode(manager.store, taskId, nodeId);
+  }
+
+  /** Returns the data folder of a service that is a database without replication, or null. */
+  dataFolderOf(serviceId: string): string | null {
+    const store = shownManager(this.machines)?.store;
+    const service = store?.get('service', serviceId);
+    return store && service ? dataFolderOf(service, store, this.library) : null;
+  }
+
+  irrecoverableData(): ReturnType<DataLedger['irrecoverable']> {
+    return this.dataLedger.irrecoverable();
   }
 
   swarmFiles(host: string): SwarmFile[] {

@@ -117,6 +117,8 @@ export interface Experiment {
   tolerated?: readonly Failure[];
   /** Virtual seconds until every service was back. Null if one did not come back. */
   recoverySeconds: number | null;
+  /** The swarm was still at work on a service when the test gave up, so it may yet come back. */
+  isCutOff?: true;
   /** Virtual seconds from the first lost request to the last. */
   interruptionSeconds: number;
   requests: { sent: number; lost: number };

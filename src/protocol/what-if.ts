@@ -5,7 +5,7 @@
 
 import type { Micros } from './events.ts';
 import type { Fault } from './faults.ts';
-import type { Setting } from './settings.ts';
+import type { DataLoss, Outcome } from './outcome.ts';
 
 /** The cluster to copy, and the action to repeat on it. */
 export type Subject =
@@ -72,36 +72,13 @@ export const MAX_RUNS = 500;
 export const MAX_CHANGES = 7;
 export const MAX_LINES = 100;
 export const MAX_MANAGERS = 7;
+/** A line that has not returned after this long is interrupted. */
+export const COMMAND_MINUTES = 5;
 
-export const MEASURES = ['noticed', 'leaderless', 'recovered', 'failedRequests', 'lostData', 'falseAlarms'] as const;
-export type Measure = (typeof MEASURES)[number];
-
-/** Times are virtual seconds. Null: it never happened, or never ended. A measure that does not apply is absent. */
-export type Figures = Partial<Record<Measure, number | null>>;
-
-export interface Run {
-  figures: Figures;
-  /** The virtual seconds from the action to the end of the run. */
-  seconds: number;
+export interface Run extends Outcome {
   /** For each task on the hosts that the action hit, the name of its service. */
   hit: readonly string[];
   hitsLeader: boolean;
-  /** The nodes whose failure the managers had to notice. */
-  failedNodes: readonly string[];
-  /** Those of them that were marked Down. */
-  markedDown: readonly string[];
-  /** The hosts at which the clients' requests were lost. An empty name stands for any other failure. */
-  requestsLostAt: readonly string[];
-  /** The services that lacked tasks, or were updated, at some time. */
-  disturbed: readonly string[];
-  /** The settings that the engine has waited for, or decided by. */
-  settings: readonly Setting[];
-  /** A service has lacked tasks at some time. */
-  wasShort: boolean;
-  /** The first service that still lacked tasks at the end. */
-  short?: { service: string; running: number; desired: number };
-  /** The state in which an update that the action began has ended. */
-  update?: string;
   /** The services that the change has removed or left with no desired task. Such a run never recovers. */
   shutDown?: readonly string[];
   /** The services that the change has left without a published port. The clients no longer call them. */
@@ -110,15 +87,16 @@ export interface Run {
   error?: string;
 }
 
-/** A paused update or rollback waits for the user. It has not ended. */
-export const isPaused = (state: string | undefined): boolean => state === 'paused' || state === 'rollback_paused';
-
 export interface Variant {
   name: string;
   timing: Timing;
   runs: Run[];
   /** The services that lacked tasks before the action, and had them without the change. */
   broken: readonly string[];
+  /** The data that making the change has cost. With `isMoved`, it has put the service on shared storage, which is empty. */
+  losses: readonly (DataLoss & { isMoved: boolean })[];
+  /** A line that was interrupted, because it had not returned in time. */
+  interrupted?: string;
   /** The tasks that run before the action, unless the change leaves their places to luck. */
   placement: readonly { service: string; host: string }[];
 }

@@ -7,9 +7,9 @@ import type { FailureReport, FailureTestOptions } from '../protocol/failure-test
 import { faultFromArguments } from '../protocol/fault-syntax.ts';
 import type { Fault, FaultArguments, FaultKind, FaultResult } from '../protocol/faults.ts';
 import type { Deployment, DeployOptions, ImportRequest } from '../protocol/import.ts';
+import type { Figures, GraveHarm } from '../protocol/outcome.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
-import type { Figures } from '../protocol/what-if.ts';
 import type {
   AdvanceResult,
   CallKind,
@@ -44,9 +44,16 @@ export interface WhatIfOptions {
   runs?: number;
 }
 
+export interface WhatIfRun extends Omit<Figures, 'falseAlarms'> {
+  /** Its grave harms, the gravest first. Absent: none. */
+  harms?: GraveHarm[];
+  /** The swarm was still at work after 15 minutes. The figures are those that it had reached by then. */
+  isCutOff?: true;
+}
+
 export interface WhatIfResult {
   /** The first is the unchanged cluster. */
-  variants: { name: string; runs: Omit<Figures, 'falseAlarms'>[] }[];
+  variants: { name: string; runs: WhatIfRun[] }[];
   /** What a reader of the figures must know, such as that a change has moved the tasks away from the fault. */
   notes: string[];
 }

@@ -4,6 +4,7 @@ import { caveatsOf } from '../diagnosis/what-if/caveats.ts';
 import { figuresOf, measuresOf } from '../diagnosis/what-if/differences.ts';
 import { quoted } from '../protocol/fault-checks.ts';
 import { isRecord } from '../protocol/is-record.ts';
+import { graveHarmsOf } from '../protocol/outcome.ts';
 import { MAX_CHANGES, MAX_LINES, MAX_RUNS } from '../protocol/what-if.ts';
 import { maskedReport } from './masked-report.ts';
 import { checkOptions } from './options.ts';
@@ -34,7 +35,14 @@ export async function whatIf(call: ScriptingPort['call'], options?: WhatIfOption
   return {
     variants: answer.variants.map(({ name, runs: own }) => ({
       name,
-      runs: own.map((run) => figuresOf(run, measures)),
+      runs: own.map((run) => {
+        const harms = graveHarmsOf(run);
+        return {
+          ...figuresOf(run, measures),
+          ...(harms.length > 0 && { harms }),
+          ...(run.ending === 'cut-off' && { isCutOff: true as const }),
+        };
+      }),
     })),
     notes: await maskedReport(call, caveatsOf(answer)),
   };

@@ -7,7 +7,7 @@ import type { CallOrigin, CallResult, ConnectCall } from '../../protocol/network
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { SECOND } from '../../sandbox/copy/trial.ts';
-import { type LiveTask, standingsOf } from '../../stacks/failure-test/standing.ts';
+import { type LiveTask, standingsOf } from '../../sandbox/observer/standing.ts';
 import { missingServiceText } from '../goals/state-checks.ts';
 
 const TIMEOUT_MS = 3000;

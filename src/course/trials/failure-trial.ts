@@ -5,8 +5,8 @@ import type { Behaviour } from '../../docker/behaviour/settings.ts';
 import type { ContainerInspect, Service } from '../../docker/engine-api.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
+import { managerOf, standingsOf } from '../../sandbox/observer/standing.ts';
 import { runFailureTest } from '../../stacks/failure-test/failure-test.ts';
-import { managerOf, standingsOf } from '../../stacks/failure-test/standing.ts';
 import { TrialFailure } from './calls.ts';
 import { readObject } from './inspect-trial.ts';
 

@@ -4,7 +4,7 @@ import { fieldsOf } from '../../protocol/fields-of.ts';
 import { text } from '../../protocol/untrusted.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
-import { managerOf } from '../../stacks/failure-test/standing.ts';
+import { managerOf } from '../../sandbox/observer/standing.ts';
 import { matchesCount } from '../format/check.ts';
 import { callDaemon, TrialError } from './calls.ts';
 import { type InspectCheck, inspectText, textOf } from './inspect-text.ts';

@@ -9,16 +9,16 @@ import type { LoadView } from '../../protocol/network-view.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { RATE_SECONDS } from '../../protocol/task-load.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
-import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
-import { createYield, SECOND } from '../../sandbox/copy/trial.ts';
-import { standingsOf } from '../../stacks/failure-test/standing.ts';
+import { copySandbox, type Sandbox, steppable } from '../../sandbox/copy/sandbox.ts';
+import { SECOND } from '../../sandbox/copy/trial.ts';
+import { Observer } from '../../sandbox/observer/observer.ts';
 import type { TrialCheck } from '../format/check.ts';
 import { taskLoadsOf } from '../goals/state-checks.ts';
 import { requireTasks, TrialError, TrialFailure } from './calls.ts';
 
 type LoadCheck = Extract<TrialCheck, { serves: number }>;
 
-const SETTLING_SECONDS = 180;
+const SETTLING = 180 * SECOND;
 const RUSH_SECONDS = 16;
 /**
  * The wait after a node is powered off, by which the load balancers have dropped its tasks. Requests to the node itself
@@ -58,13 +58,9 @@ function sendVisitors({ runner: { driver } }: Sandbox, perSecond: number): void 
   driver.touch();
 }
 
-async function advanceSeconds({ world, runner, platform }: Sandbox, seconds: number): Promise<void> {
-  const yieldIfDue = createYield(platform);
-  for (let left = seconds; left > 0; left--) {
-    await runner.driver.advance(world.now + SECOND);
-    world.takeEvents();
-    await yieldIfDue();
-  }
+async function advanceSeconds(sandbox: Sandbox, seconds: number): Promise<void> {
+  const copy = steppable(sandbox);
+  for (let left = seconds; left > 0; left--) await copy.step(SECOND);
 }
 
 /** Returns a snapshot of the beginning, and one for each period that a task's rates cover. */
@@ -80,16 +76,24 @@ async function sampleSnapshots(sandbox: Sandbox, seconds: number): Promise<Snaps
 /** Waits until updates and old queues have ended, so that the verdict does not depend on when the trial began. */
 async function settle(sandbox: Sandbox): Promise<void> {
   sendVisitors(sandbox, DEFAULT_CLIENT_RATE);
-  for (let passed = 0; passed < SETTLING_SECONDS; passed += RATE_SECONDS) {
+  const observer = new Observer(sandbox.world, {
+    judges: ({ mode }) => !mode.endsWith('-job'),
+    isStart: true,
+    quiet: 0,
+    longest: SETTLING,
+    patience: SETTLING,
+    isPending: ({ updating, snapshot }) => updating.length > 0 || isQueued(snapshot),
+    areRequestsFailing: () => false,
+  });
+  do {
     await advanceSeconds(sandbox, RATE_SECONDS);
-    const snapshot = sandbox.world.snapshot();
-    const hasConverged = [...standingsOf(snapshot).values()].every(
-      ({ service, live, wanted }) => live.length === wanted && service.updateStatus?.state !== 'updating',
-    );
-    const isQueued = snapshot.taskLoads?.some(({ waiting }) => waiting > 0) || shortfallOf(snapshot, 'uncounted') > 0;
-    if (hasConverged && !isQueued && !clientsOf(snapshot).waiting) return;
-  }
+    observer.look();
+  } while (!observer.isOver());
 }
+
+const isQueued = (snapshot: Snapshot): boolean =>
+  Boolean(snapshot.taskLoads?.some(({ waiting }) => waiting > 0) || clientsOf(snapshot).waiting) ||
+  shortfallOf(snapshot, 'uncounted') > 0;
 
 /** Throws `TrialFailure` if the learner has made the requests cheaper or the nodes larger. */
 function requireAssumptions({ work = [], cores = Infinity }: LoadCheck, snapshot: Snapshot): void {

@@ -5,8 +5,8 @@ import type { CallFailure, CallOrigin, CallRequest, CallResult } from '../../pro
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
+import type { LiveTask } from '../../sandbox/observer/standing.ts';
 import { reachedBy } from '../../stacks/failure-test/routes.ts';
-import type { LiveTask } from '../../stacks/failure-test/standing.ts';
 import { matchesCount, type TrialCheck } from '../format/check.ts';
 import { connect, requireTasks } from './calls.ts';
 

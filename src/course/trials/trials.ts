@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
-import { placeOf } from '../../stacks/failure-test/standing.ts';
+import { placeOf } from '../../sandbox/observer/standing.ts';
 import { isTrial, type TrialCheck } from '../format/check.ts';
 import { faultLabel } from '../format/fault-text.ts';
 import { checkSchema } from '../format/lesson-schema.ts';

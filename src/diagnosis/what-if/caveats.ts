@@ -1,7 +1,10 @@
 /** Words what a reader must know so as not to draw a wrong conclusion from an experiment. The gravest comes first. */
+
 import { plural, t } from '@lingui/core/macro';
 import { median } from '../../lib/statistics.ts';
-import type { Answer, Variant } from '../../protocol/what-if.ts';
+import type { DataLoss } from '../../protocol/outcome.ts';
+import { type Answer, COMMAND_MINUTES, type Variant } from '../../protocol/what-if.ts';
+import { dataHarmText } from './data-words.ts';
 import { withdrawnIn } from './differences.ts';
 
 /** Leaves out what the answer's headline has already said about the services in `told`. */
@@ -13,7 +16,9 @@ export function caveatsOf(
   const services = ignored.join(', ');
   const ofVariant = (variant: Variant): string[] => {
     const own = [
+      ...unfinished(variant),
       ...withdrawals(variant, told),
+      ...variant.losses.filter(({ service }) => !told.includes(service)).map(lossNote),
       ...(variant === unchanged || variant.timing !== 'before' ? [] : sideEffects(unchanged, variant, told)),
       ...refusal(variant, variant !== unchanged),
     ];
@@ -25,6 +30,24 @@ export function caveatsOf(
     ...(wasBusy ? [t`The cluster was still changing before the action. Each copy came to rest first.`] : []),
     ...(runs < wanted ? [t`This cluster is large or busy, so it gets ${runs} runs instead of ${wanted}.`] : []),
   ];
+}
+
+function unfinished({ interrupted: line, runs }: Variant): string[] {
+  const cutOff = runs.filter(({ ending }) => ending === 'cut-off');
+  const [count, total, minutes] = [cutOff.length, runs.length, Math.round((cutOff[0]?.seconds ?? 0) / 60)];
+  const cut =
+    total === 1
+      ? t`The only run was cut off after ${minutes} minutes, while the swarm was still at work.`
+      : t`${count} of ${total} runs were cut off after ${minutes} minutes, while the swarm was still at work.`;
+  return [...(line === undefined ? [] : [interruptionText(line)]), ...(count > 0 ? [cut] : [])];
+}
+
+export const interruptionText = (line: string): string =>
+  t`“${line}” had not returned after ${COMMAND_MINUTES} minutes, and was interrupted.`;
+
+function lossNote(loss: DataLoss): string {
+  const harm = dataHarmText(loss);
+  return t`Making the change has a price: ${harm}`;
 }
 
 function withdrawals(variant: Variant, told: readonly string[]): string[] {

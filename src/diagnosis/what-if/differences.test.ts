@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
-import { MEASURES, type Run } from '../../protocol/what-if.ts';
+import { MEASURES } from '../../protocol/outcome.ts';
+import type { Run } from '../../protocol/what-if.ts';
 import { differencesOf } from './differences.ts';
 
 const variant = (count: number, figures: (index: number) => Run['figures']) => ({

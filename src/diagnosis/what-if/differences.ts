@@ -1,6 +1,7 @@
 /** Decides which measures of an experiment apply, and in which of them a change has made a difference. */
 import { median, rankScore } from '../../lib/statistics.ts';
-import { type Figures, MEASURES, type Measure, type Run, type Variant } from '../../protocol/what-if.ts';
+import { type Figures, MEASURES, type Measure } from '../../protocol/outcome.ts';
+import type { Run, Variant } from '../../protocol/what-if.ts';
 
 export interface Difference {
   measure: Measure;

@@ -31,17 +31,21 @@ type Loss = Omit<MissingData, 'container' | 'from'>;
 /** A loss is counted in the first of these units that shows it. */
 const UNITS = ['row', 'item', 'key', 'table'] as const;
 
-export function lossBetween(old: Predecessor, next: Successor): Loss | null {
+/** Without a successor, it returns what none could get back, wherever it started. */
+export function lossBetween(old: Predecessor, next: Successor | null): Loss | null {
   return lostRecords(old, next) ?? lostFiles(old, next);
 }
 
-function lostRecords(old: Predecessor, next: Successor): Loss | null {
+const textFor = (next: Successor | null, path: string): string | null =>
+  next && textAt(next.runtime, next.container, path);
+
+function lostRecords(old: Predecessor, next: Successor | null): Loss | null {
   const { records } = old.holdings;
   if (!records) return null;
   // `counts` is what the old server held, `saved` what it had written to its file, and `seeded` came from init scripts.
   const { counts, saved, seeded = {} } = records;
-  const text = textAt(next.runtime, next.container, records.path);
-  const readable = next.runtime.library.recordsIn(text ?? '');
+  const text = textFor(next, records.path);
+  const readable = old.runtime.library.recordsIn(text ?? '');
   const hasOther = Object.values(readable).some((count) => count > 0);
   const apart = text === records.text ? null : whyApart(records, old, next, hasOther);
   for (const unit of UNITS) {
@@ -61,10 +65,10 @@ function lostRecords(old: Predecessor, next: Successor): Loss | null {
 }
 
 /** Reports the first missing file's reason, and counts the files that are missing for that same reason. */
-function lostFiles(old: Predecessor, next: Successor): Loss | null {
+function lostFiles(old: Predecessor, next: Successor | null): Loss | null {
   const { files } = old.holdings;
   const missing = files.flatMap((file) => {
-    const text = textAt(next.runtime, next.container, file.path);
+    const text = textFor(next, file.path);
     const reason = text === file.text ? null : whyApart(file, old, next, false);
     return reason ? { path: file.path, reason } : [];
   });
@@ -79,16 +83,16 @@ function lostFiles(old: Predecessor, next: Successor): Loss | null {
  * Returns why the new container cannot see the old file, or null if it has the same storage at that path. A place is
  * `named` if it is a named volume or a bind mount; any other ends with its container, and is itself the reason.
  */
-function whyApart(file: HeldFile, old: Predecessor, next: Successor, hasOther: boolean): MissingReason | null {
+function whyApart(file: HeldFile, old: Predecessor, next: Successor | null, hasOther: boolean): MissingReason | null {
   const { place } = file;
   if (place.is !== 'named') return place;
   const { source, target, isShared, createdAt } = place;
-  const newPlace = placeOf(next.runtime, next.container, file.path);
+  const newPlace = next ? placeOf(next.runtime, next.container, file.path) : place;
   const isMounted = newPlace.is === 'named' && newPlace.source === source && newPlace.target === target;
   if (isShared) return isMounted && newPlace.isShared ? null : { is: 'unmounted', source };
   if (old.isWiped) return { is: 'wiped', source };
   if (createdAt !== undefined && old.runtime.state.volumes.get(source)?.createdAt !== createdAt)
     return { is: 'removed', source };
-  if (old.runtime !== next.runtime) return { is: 'stayed', source, ...(hasOther && { hasOther }) };
+  if (next && old.runtime !== next.runtime) return { is: 'stayed', source, ...(hasOther && { hasOther }) };
   return isMounted ? null : { is: 'unmounted', source };
 }

@@ -63,6 +63,15 @@ export class DataLedger {
     return loss && { container: previous.container, from: previous.machine, ...loss };
   }
 
+  /** Lists the data of ended containers that have no successor yet, and that none could get back. */
+  irrecoverable(): (MissingData & { slot: string })[] {
+    return [...this.slots].flatMap(([slot, holders]) => {
+      const { held, machine, container, isWiped = false } = holders.at(-1)!;
+      const loss = held && lossBetween({ holdings: held, runtime: this.runtimeOf(machine), isWiped }, null);
+      return loss ? { slot, container, from: machine, ...loss } : [];
+    });
+  }
+
   /** Enters a running container that may come to hold data, so that a successor finds it. Null if it has no slot. */
   watch(machine: string, container: Container): Holder | null {
     const slot = slotOf(container);

@@ -25,7 +25,10 @@ export class ServiceRows {
     this.hues.retainOnly((id) => Boolean(store.get('service', id)));
     const views = [...store.all('service')].map((service) => {
       const view = this.serviceView(service, tasks, downNodes);
-      const folder = view.desired > 1 && !isJob(service) && this.unreplicatedData(service, store, library);
+      const folder =
+        view.desired > 1 &&
+        !isJob(service) &&
+        cached(this.dataFolders, service.spec, () => dataFolderOf(service, store, library));
       return folder ? { ...view, unreplicatedData: folder } : view;
     });
     this.views = keepRows(this.views, views, ({ id }) => id);
@@ -64,15 +67,14 @@ export class ServiceRows {
       hueIndex: this.hues.hueOf(service.id, service.spec.annotations.name, labels.stack),
     };
   }
+}
 
-  /** Returns the data folder of a database that has no replication set up, or null. It is cached by spec. */
-  private unreplicatedData({ spec }: Service, store: Store, library: ImageLibrary): string | null {
-    const configText = (id: string): string | null => {
-      const config = store.get('config', id);
-      return config ? decodeBase64Text(config.spec.data) : null;
-    };
-    return cached(this.dataFolders, spec, () => library.unreplicatedData(spec, configText));
-  }
+/** Returns the data folder of a database that has no replication set up, or null. */
+export function dataFolderOf({ spec }: Service, store: Store, library: ImageLibrary): string | null {
+  return library.unreplicatedData(spec, (id) => {
+    const config = store.get('config', id);
+    return config ? decodeBase64Text(config.spec.data) : null;
+  });
 }
 
 /** Returns the health check's command, without the leading `CMD` or `CMD-SHELL`. */

@@ -59,7 +59,7 @@ test('two faults at once are one action, and a loss of the quorum never ends', a
   const swarm = await afterLossOf('node1', 'node2');
   const changes = { four: ['docker node promote node4'], five: ['docker node promote node4 node5'] };
   const [three, four, five] = (await swarm.whatIf({ changes, runs: 2 })).variants;
-  const never = { noticed: null, leaderless: null, recovered: null };
+  const never = { noticed: null, leaderless: null, recovered: null, harms: ['never-recovers'] };
   expect([...three!.runs, ...four!.runs]).toEqual([never, never, never, never]);
   expect(medianOf(five!, 'leaderless')).toBeLessThan(40);
 });

@@ -6,7 +6,7 @@ import type { SavedFiles } from '../saved/saved-files.ts';
 import { applyInput, newFuture, type SessionInput } from '../simulation/recording.ts';
 import { restoreWorld, type World } from '../simulation/world.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
-import type { TrialPlatform } from './trial.ts';
+import { createYield, type Trial, type TrialPlatform } from './trial.ts';
 
 /** A simulation, its hosts' shells and files, and the means to copy it. */
 export interface Sandbox<Simulation extends World = World> {
@@ -20,6 +20,18 @@ export function copySandbox({ world, runner, platform }: Sandbox, { keepsShells 
   const copy = restoreWorld(world.checkpoint());
   for (const input of newFuture(copy)) if (input.kind !== 'rules') applyInput(copy, input);
   return { world: copy, runner: runner.fork(new WorldDriver(copy, platform), { keepsShells }), platform };
+}
+
+/** Lets a copy take steps as a `Trial` does, while its commands go on. */
+export function steppable({ world, runner, platform }: Sandbox): Pick<Trial, 'step'> {
+  const yieldIfDue = createYield(platform);
+  return {
+    async step(span) {
+      await runner.driver.advance(world.now + span);
+      await yieldIfDue();
+      return world.takeEvents();
+    },
+  };
 }
 
 export function sandboxOf(

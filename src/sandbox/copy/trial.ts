@@ -34,6 +34,8 @@ export class Trial {
   readonly world: World;
   /** Since the original was copied. */
   readonly inputs: RecordedInput[] = [];
+  /** Gets the events of each step, whoever takes it. */
+  onEvents: ((events: readonly TraceEvent[]) => void) | null = null;
   readonly #start: WorldCheckpoint;
   readonly #yieldIfDue: () => Promise<void>;
 
@@ -68,6 +70,7 @@ export class Trial {
   async step(span: Micros): Promise<TraceEvent[]> {
     this.world.advance(this.world.now + span);
     const events = this.world.takeEvents();
+    this.onEvents?.(events);
     await this.#yieldIfDue();
     return events;
   }

@@ -5,11 +5,25 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { assess, countsOf } from '../../diagnosis/assessment/assess.ts';
+import { dataHarmText } from '../../diagnosis/what-if/data-words.ts';
 import { shortList } from '../../diagnosis/words/wording.ts';
+import type { Outcome } from '../../protocol/outcome.ts';
 import type { PreviewVerdict } from '../../protocol/preview.ts';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
-import type { Forecast, Low } from './forecast.ts';
-import { aliveCount } from './forecast.ts';
+import type { Count } from '../observer/condition.ts';
+import type { Low } from '../observer/observer.ts';
+import { standingsOf } from '../observer/standing.ts';
+
+/** What the observer has seen on the copy. */
+export interface Forecast {
+  before: Snapshot;
+  after: Snapshot;
+  seconds: number;
+  outcome: Outcome;
+  countsBefore: readonly Count[];
+  counts: readonly Count[];
+  lows: ReadonlyMap<string, Low>;
+}
 
 const MOST_ERROR_LINES = 4;
 
@@ -54,6 +68,7 @@ export function verdictsOf(forecast: Forecast): PreviewVerdict[] {
   // A snapshot shows only one swarm. If the two share no node, they show different swarms and cannot be compared.
   const isOtherSwarm = isKnown && !after.nodes.some(({ id }) => before.nodes.some((was) => was.id === id));
   return [
+    ...dataVerdicts(forecast),
     ...(isOtherSwarm ? [] : quorumVerdicts(before, after)),
     ...(isKnown && !isOtherSwarm
       ? [...nodeVerdicts(before, after), ...raftMemberVerdicts(before, after), ...serviceVerdicts(forecast)]
@@ -66,6 +81,14 @@ export function verdictsOf(forecast: Forecast): PreviewVerdict[] {
 
 const calm = (text: string): PreviewVerdict => ({ text, grave: false });
 const grave = (text: string): PreviewVerdict => ({ text, grave: true });
+
+/** The command is not to blame for replicas that had separate data before. */
+function dataVerdicts({ before, outcome }: Forecast): PreviewVerdict[] {
+  const wasSplit = (service: string): boolean =>
+    before.services.some(({ name, unreplicatedData }) => name === service && unreplicatedData);
+  const harms = outcome.data.filter(({ is, service }) => is !== 'split' || !wasSplit(service));
+  return [...new Set(harms.map(dataHarmText))].map(grave);
+}
 
 function quorumVerdicts(earlier: Snapshot, later: Snapshot): PreviewVerdict[] {
   const [before, after] = [assess(earlier).quorum, assess(later).quorum];
@@ -142,16 +165,14 @@ function availabilityText(name: string, { availability, state }: NodeView): stri
   return availability === 'drain' ? t`${name} would be drained.` : t`${name} would accept no new tasks.`;
 }
 
-/** Returns the services with the count of tasks that really run. */
-function servicesOf(snapshot: Snapshot): ServiceView[] {
-  return snapshot.services.map((service) => ({ ...service, running: aliveCount(countsOf(snapshot, service)) }));
-}
+const countOf = ({ id }: ServiceView, counts: readonly Count[]): Count => counts.find((one) => one.id === id)!;
 
-function serviceVerdicts({ before, after, seconds, lows, failedUpdates }: Forecast): PreviewVerdict[] {
-  const afterByKey = new Map(servicesOf(after).map((service) => [service.id, service]));
-  const verdicts = servicesOf(before).flatMap((was): PreviewVerdict[] => {
-    const is = afterByKey.get(was.id);
-    const { name, running } = was;
+function serviceVerdicts(forecast: Forecast): PreviewVerdict[] {
+  const { before, after, seconds, outcome, countsBefore, counts } = forecast;
+  const verdicts = before.services.flatMap((was): PreviewVerdict[] => {
+    const is = after.services.find(({ id }) => id === was.id);
+    const { name } = was;
+    const running = countOf(was, countsBefore).running - (was.completed ?? 0);
     if (!is)
       return [
         grave(
@@ -163,54 +184,45 @@ function serviceVerdicts({ before, after, seconds, lows, failedUpdates }: Foreca
         ),
       ];
     if (is.mode.endsWith('job')) return [];
-    return [
-      ...updateVerdicts(was, is, seconds, failedUpdates.has(is.id)),
-      ...replicaVerdicts(was, is, after, seconds, lows.get(was.id)),
-    ];
+    const hasFailed = outcome.decisions.some((one) => one.outcome === 'rolled-back' && one.subject.id === is.id);
+    return [...updateVerdicts(was, is, seconds, hasFailed), ...replicaVerdicts(was, is, forecast)];
   });
   const known = new Set(before.services.map(({ id }) => id));
-  for (const { id, name, running, desired, completed } of afterByKey.values())
-    if (!known.has(id))
-      verdicts.push(
-        calm(
-          completed === undefined
-            ? t`The new service ${name} would have ${running}/${desired} replicas after ${seconds} s.`
-            : t`The new job ${name} would have completed ${completed} of ${desired} tasks after ${seconds} s.`,
-        ),
-      );
+  for (const service of after.services.filter(({ id }) => !known.has(id))) {
+    const [{ name, desired, completed }, { running }] = [service, countOf(service, counts)];
+    verdicts.push(
+      calm(
+        completed === undefined
+          ? t`The new service ${name} would have ${running}/${desired} replicas after ${seconds} s.`
+          : t`The new job ${name} would have completed ${completed} of ${desired} tasks after ${seconds} s.`,
+      ),
+    );
+  }
   return verdicts;
 }
 
-/** `least` holds the service's lowest task count during the run, and the seconds for which it had no task. */
-function replicaVerdicts(
-  was: ServiceView,
-  is: ServiceView,
-  after: Snapshot,
-  seconds: number,
-  least: Low | undefined,
-): PreviewVerdict[] {
-  const { name, running, desired } = is;
+function replicaVerdicts(was: ServiceView, is: ServiceView, forecast: Forecast): PreviewVerdict[] {
+  const { after, seconds } = forecast;
+  const { name, desired, image } = is;
+  const { running, isShort } = countOf(is, forecast.counts);
+  const ranBefore = countOf(was, forecast.countsBefore).running;
   const verdicts: PreviewVerdict[] = [];
-  if (is.running < is.desired && is.running < was.running) {
+  // A pause has a verdict of its own.
+  if (isShort && running + countsOf(after, is).paused < Math.min(ranBefore, desired)) {
     const error = after.tasks.find((task) => task.serviceId === is.id && task.state === 'pending')?.err;
     const shortfall = t`${name} would have only ${running}/${desired} replicas after ${seconds} s.`;
     verdicts.push(grave(error ? `${shortfall} ${t`Error: ${error}`}` : shortfall));
-  } else if (was.desired !== is.desired) verdicts.push(calm(t`${name} would have ${running}/${desired} replicas.`));
+  } else if (was.desired !== desired) verdicts.push(calm(t`${name} would have ${running}/${desired} replicas.`));
+  if (isShort || desired === 0) return verdicts;
   // Reports a new image only once all replicas run it.
-  const { image } = is;
-  const runningTasks = after.tasks.filter(
-    ({ serviceId, state, desiredState }) => serviceId === is.id && state === 'running' && desiredState === 'running',
-  );
-  const allRunImage = runningTasks.length > 0 && runningTasks.every((task) => task.image === image);
-  if (was.image !== image && allRunImage && is.running >= is.desired)
+  const live = standingsOf(after).get(is.id)?.live ?? [];
+  if (was.image !== image && live.length > 0 && live.every(({ task }) => task.image === image))
     verdicts.push(calm(t`${name} would run ${image}.`));
-  // Reports a dip during the run, if the service has recovered by the end.
-  if (!least || is.running < is.desired || is.desired === 0) return verdicts;
-  const fewest = least.running;
-  const downtime = Math.max(1, Math.round(least.noneFor));
-  if (least.running === 0 && was.running > 0)
-    verdicts.push(grave(t`${name} would be unavailable for about ${downtime} s.`));
-  else if (least.running < Math.min(was.running, is.desired))
+  // Reports a dip from which the service has recovered.
+  const { fewest, outage } = forecast.lows.get(is.id)!;
+  const downtime = Math.max(1, Math.round((outage ?? 0) / 1e6));
+  if (outage !== null && ranBefore > 0) verdicts.push(grave(t`${name} would be unavailable for about ${downtime} s.`));
+  else if (fewest < Math.min(ranBefore, desired))
     verdicts.push(calm(t`${name} would temporarily drop to ${fewest}/${desired} replicas.`));
   return verdicts;
 }

@@ -45,6 +45,16 @@ async function preview(command: string, host = 'node1', before = ''): Promise<Pr
 const words = (found: Preview) => found.verdicts.map(({ text, grave }) => `${grave ? '! ' : ''}${text}`);
 
 describe('a preview', () => {
+  test('of a drain says whose data stays behind, and where', async () => {
+    const redis = '--constraint node.role==worker --mount src=data,dst=/data redis redis-server --appendonly yes';
+    await runner.run('node1', `docker service create --name db ${redis}`, 100, 60);
+    const host = cluster.snapshot().tasks.find(({ serviceName }) => serviceName === 'db')!.machine!;
+    await runner.run(host, 'docker exec $(docker ps -qf name=db) redis-cli set a 1', 100, 60);
+    expect(words(await preview(`docker node update --availability drain ${host}`))[0]).toBe(
+      `! db would leave 1 key behind on ${host}.`,
+    );
+  });
+
   test.each<[command: string, ...verdicts: string[]]>([
     ['docker service rm web', '! The service web would be removed, with its 6 tasks.'],
     ['docker service scale web=2', 'web would have 2/2 replicas.'],

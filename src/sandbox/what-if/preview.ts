@@ -13,15 +13,23 @@ import type { InputStream } from '../../shell/process.ts';
 import { Screen } from '../../shell/text/screen.ts';
 import type { TypedCommand } from '../commands/command-runner.ts';
 import { holdRefusal } from '../copy/hold-refusal.ts';
-import { copySandbox, type Sandbox } from '../copy/sandbox.ts';
+import { copySandbox, type Sandbox, steppable } from '../copy/sandbox.ts';
+import { Observer } from '../observer/observer.ts';
 import { diagnose } from '../simulation/world-diagnosis.ts';
-import { Forecast } from './forecast.ts';
-import { failureVerdict, harmlessVerdict, stopVerdicts, unfinishedVerdict, verdictsOf } from './preview-verdicts.ts';
+import {
+  type Forecast,
+  failureVerdict,
+  harmlessVerdict,
+  stopVerdicts,
+  unfinishedVerdict,
+  verdictsOf,
+} from './preview-verdicts.ts';
 
 /** An election takes up to twenty seconds, and a dead node is detected after fifteen. */
 const HORIZON_SECONDS = 30;
 /** The wall-time limit. A large cluster's preview is cut short, because the user is waiting. */
 const MOST_WALL_MS = 2500;
+const STEP = 250_000;
 const COLUMNS = 400;
 
 export async function previewCommand(sandbox: Sandbox, { host, command, shell }: TypedCommand): Promise<Preview> {
@@ -29,12 +37,14 @@ export async function previewCommand(sandbox: Sandbox, { host, command, shell }:
   const before = world.snapshot();
   if (before.raftHold)
     return { host, command, seconds: 0, verdicts: [{ text: holdRefusal(), grave: true }], goes: [], comes: [] };
-  const begin = (): Forecast => new Forecast(before, copySandbox(sandbox));
-  const forecast = begin();
+  const previewed = observedCopy(sandbox, before);
+  const { copy } = previewed;
   // A cluster that is not at rest changes without the command too, which a second copy shows.
-  const control = diagnose(world, before).findings.some(({ severity }) => severity !== 'note') ? begin() : null;
-  const { driver } = forecast.copy.runner;
-  const ownShell = forecast.copy.runner.createShell(host, shell);
+  const control = diagnose(world, before).findings.some(({ severity }) => severity !== 'note')
+    ? observedCopy(sandbox, before)
+    : null;
+  const { driver } = copy.runner;
+  const ownShell = copy.runner.createShell(host, shell);
   if (!ownShell) throw new Error(`no host is named ${host}`);
   const screen = new Screen(COLUMNS);
   const stderr = { closed: false, terminal: null, write: (text: string) => screen.write(text) };
@@ -50,26 +60,27 @@ export async function previewCommand(sandbox: Sandbox, { host, command, shell }:
   const end = before.now + HORIZON_SECONDS * 1_000_000;
   const deadline = platform.wallNow() + MOST_WALL_MS;
   const textOf = ({ text }: PreviewVerdict): string => text;
-  const changes = (): PreviewVerdict[] => onlyIn(forecast, control, verdictsOf, textOf);
+  const changes = (): PreviewVerdict[] => onlyIn(previewed, control, verdictsOf, textOf);
   let isRefused: boolean | undefined;
-  while (forecast.after.now < end && platform.wallNow() < deadline && !isRefused) {
-    await forecast.step();
+  while (copy.world.now < end && platform.wallNow() < deadline && !isRefused) {
+    await previewed.step();
     await control?.step();
     if (hasFailed) isRefused ??= changes().length === 0;
   }
+  const forecast = previewed.forecast();
   const isUnfinished = !hasEnded;
-  cancel.abort();
-  driver.touch();
-  await driver.settle(ended, forecast.after.now + 1_000_000);
   const { seconds } = forecast;
-  const goes = onlyIn(forecast, control, goingTasks, String);
+  const goes = onlyIn(previewed, control, goingTasks, String);
   const comes = onlyIn(
-    forecast,
+    previewed,
     control,
     comingTasks,
     ({ serviceId, slot, nodeId }) => `${serviceId} ${slot || nodeId}`,
   );
   const known = changes();
+  cancel.abort();
+  driver.touch();
+  await driver.settle(ended, copy.world.now + 1_000_000);
   const effects = known.length > 0 || isRefused ? known : stopVerdicts(forecast, comes.length > 0 ? 0 : goes.length);
   const verdicts = [...(hasFailed ? [failureVerdict(screen.lines(), effects.length > 0)] : []), ...effects];
   return {
@@ -82,15 +93,38 @@ export async function previewCommand(sandbox: Sandbox, { host, command, shell }:
   };
 }
 
+interface ObservedCopy {
+  copy: Sandbox;
+  step(): Promise<void>;
+  /** What has happened so far. */
+  forecast(): Forecast;
+}
+
+function observedCopy(sandbox: Sandbox, before: Snapshot): ObservedCopy {
+  const copy = copySandbox(sandbox);
+  const [observer, steps] = [new Observer(copy.world), steppable(copy)];
+  const countsBefore = observer.counts;
+  return {
+    copy,
+    step: async () => observer.note(await steps.step(STEP)),
+    forecast() {
+      observer.look();
+      const { outcome, counts, lows } = observer;
+      const seconds = Math.round(outcome.seconds);
+      return { before, after: copy.world.snapshot(), seconds, outcome, countsBefore, counts, lows };
+    },
+  };
+}
+
 /** Returns the results of the forecast that the control does not have. */
 function onlyIn<Result>(
-  forecast: Forecast,
-  control: Forecast | null,
+  previewed: ObservedCopy,
+  control: ObservedCopy | null,
   resultsOf: (forecast: Forecast) => Result[],
   keyOf: (result: Result) => string,
 ): Result[] {
-  const anyway = new Set(control ? resultsOf(control).map(keyOf) : []);
-  return resultsOf(forecast).filter((result) => !anyway.has(keyOf(result)));
+  const anyway = new Set(control ? resultsOf(control.forecast()).map(keyOf) : []);
+  return resultsOf(previewed.forecast()).filter((result) => !anyway.has(keyOf(result)));
 }
 
 /** Yields a finite number of lines, because some programs read to the end. */

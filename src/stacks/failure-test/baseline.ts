@@ -13,7 +13,7 @@ import type { Start } from '../../protocol/start.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { type Marker, writeMarkers, writtenMarkers } from './data-markers.ts';
-import { observer, STEP } from './observe.ts';
+import { STEP, watchPlan } from './plan-watch.ts';
 import { findRoutes, isBroken, type Route, works } from './routes.ts';
 import { homePath, type StackPlaces } from './stack-places.ts';
 import { startPlan } from './start-plan.ts';
@@ -56,11 +56,11 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
   stopWebClients(trial);
   // Runs the copy until its services are up, or are known to stay short of tasks.
   const earlier = world.snapshot();
-  const checkSettled = observer(trial, { plan: startPlan(), judges: () => true, loads: new Map(), earlier });
+  const checkSettled = watchPlan(trial, startPlan(), () => true, new Map());
   let settled = null;
   while (!settled) {
     await trial.advance(STEP);
-    settled = checkSettled(world.snapshot());
+    settled = checkSettled();
   }
   if (!assess(world.snapshot()).quorum.leader)
     throw new CallError(

@@ -8,7 +8,7 @@ import type { ContainerInspect, MountPoint } from '../../docker/engine-api.ts';
 import type { ArchiveEntry } from '../../lib/archive.ts';
 import { isWithin } from '../../protocol/host-files.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
-import { type LiveTask, placeOf, standingsOf } from './standing.ts';
+import { type LiveTask, placeOf, standingsOf } from '../../sandbox/observer/standing.ts';
 import { inspect, type Subject, storeIn } from './subjects.ts';
 
 export interface Marker {

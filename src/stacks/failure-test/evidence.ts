@@ -6,8 +6,8 @@ import type { Failure } from '../../protocol/failure-test.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import type { Baseline } from './baseline.ts';
 import type { LostMarker } from './data-markers.ts';
-import type { Observation } from './observe.ts';
 import type { Plan } from './plan.ts';
+import type { Observation } from './plan-watch.ts';
 import type { Subject } from './subjects.ts';
 import type { Writer } from './writers.ts';
 

@@ -5,8 +5,8 @@ import type { Micros } from '../../protocol/events.ts';
 import type { ExperimentKind, Failure } from '../../protocol/failure-test.ts';
 import type { NodeView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
+import { managerOf, type Standing } from '../../sandbox/observer/standing.ts';
 import type { Evidence } from './evidence.ts';
-import { managerOf, type Standing } from './standing.ts';
 
 /** Each `yield` lets a moment pass. */
 export type Steps = Generator<void, void, void>;

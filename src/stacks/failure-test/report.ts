@@ -15,7 +15,8 @@ import { startsFirst } from './subjects.ts';
 /** Returns a line such as "back in 12 s, no request lost". */
 export function summaryOf(experiment: Omit<Experiment, 'summary'>): string {
   const { kind, passed, recoverySeconds, interruptionSeconds, requests, isLeaderless, untested = [] } = experiment;
-  const failed = kind === 'update' ? t`not finished` : t`does not recover`;
+  const notBack = experiment.isCutOff ? t`not back when the test gave up` : t`does not recover`;
+  const failed = kind === 'update' ? t`not finished` : notBack;
   const unfinished = passed ? t`enough members are left` : failed;
   const unharmed = kind === 'broken-release' ? t`keeps running` : t`no task to replace`;
   const [back, span] = [duration(recoverySeconds ?? 0), duration(interruptionSeconds)];

@@ -6,8 +6,8 @@ import type { RequestHop } from '../../protocol/connection-view.ts';
 import type { CallResult, LoadOrder } from '../../protocol/network-call.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
+import { managerOf, type Standing, standingsOf } from '../../sandbox/observer/standing.ts';
 import type { Baseline } from './baseline.ts';
-import { managerOf, type Standing, standingsOf } from './standing.ts';
 
 export interface Route {
   /** The service that publishes the port. */

@@ -15,8 +15,8 @@ import { missingMarkers } from './data-markers.ts';
 import type { Evidence } from './evidence.ts';
 import { failuresOf } from './failures/failures.ts';
 import { loggedError } from './failures/own-errors.ts';
-import { type Observation, observer, STEP } from './observe.ts';
 import type { Plan } from './plan.ts';
+import { type Observation, STEP, watchPlan } from './plan-watch.ts';
 import { summaryOf } from './report.ts';
 import { roundsOf, routesFor } from './rounds.ts';
 import { loadOn } from './routes.ts';
@@ -69,15 +69,15 @@ async function runRound(plans: readonly Plan[], baseline: Baseline, outcomes: Ma
   const watches = plans.map((plan, at) => {
     const scope = plans.length > 1 ? withCallers(plan.serviceId!, earlier) : null;
     const judges = (id: string): boolean => plan.isBaseline ?? (!broken.has(id) && (scope?.has(id) ?? true));
-    plan.act(trial);
-    return { plan, judges, look: observer(trial, { plan, judges, loads: loads[at]!, earlier }) };
+    return { plan, judges, look: watchPlan(trial, plan, judges, loads[at]!) };
   });
+  for (const plan of plans) plan.act(trial);
   while (plans.some((plan) => !outcomes.has(plan))) {
     await trial.advance(STEP);
     const snapshot = world.snapshot();
     writers.note(snapshot);
     for (const { plan, judges, look } of watches) {
-      const observation = outcomes.has(plan) ? null : look(snapshot);
+      const observation = outcomes.has(plan) ? null : look();
       if (!observation) continue;
       throwIfRefused(trial, plan.title);
       const own = markers.filter(({ serviceId }) => judges(serviceId));
@@ -112,6 +112,7 @@ function experimentOf(evidence: Evidence, began: Micros): Experiment {
     failures,
     ...figuresOf(evidence, began),
     ...(assess(snapshot).quorum.leader === null && { isLeaderless: true as const }),
+    ...(evidence.isCutOff && { isCutOff: true as const }),
     ...(untested.length > 0 && { untested }),
   };
   return { ...result, summary: plan.isBaseline ? '' : summaryOf(result) };
@@ -127,13 +128,13 @@ function throwIfRefused({ world }: Trial, title: string): void {
 }
 
 function figuresOf(
-  { traffic, short, recoveredAt }: Observation,
+  { traffic, recoveredAt }: Observation,
   began: Micros,
 ): Pick<Experiment, 'recoverySeconds' | 'interruptionSeconds' | 'requests'> {
   const seconds = (span: Micros): number => Math.ceil(span / SECOND);
   const times = traffic.flatMap(({ lostAt }) => lostAt);
   return {
-    recoverySeconds: short.length > 0 ? null : seconds(recoveredAt - began),
+    recoverySeconds: recoveredAt === null ? null : seconds(recoveredAt - began),
     interruptionSeconds: times.length > 0 ? Math.max(1, seconds(Math.max(...times) - Math.min(...times))) : 0,
     requests: {
       sent: traffic.reduce((sum, { sent }) => sum + sent, 0),

@@ -7,9 +7,9 @@ import type { Store } from '../../images/catalogue/stores.ts';
 import { ASSUMED_CHECK } from '../../protocol/command-report.ts';
 import type { NodeView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
+import { type LiveTask, managerOf, type Standing, standingsOf } from '../../sandbox/observer/standing.ts';
 import { hasDockerProvider } from './docker-client.ts';
 import { readStore } from './read-store.ts';
-import { type LiveTask, managerOf, type Standing, standingsOf } from './standing.ts';
 
 /** A service before the experiments. */
 export interface Subject extends Standing {

@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest';
 import { caveatsOf } from '../../diagnosis/what-if/caveats.ts';
 import { sampleOf } from '../../diagnosis/what-if/differences.ts';
-import type { Answer, Measure, Timing } from '../../protocol/what-if.ts';
+import type { Measure } from '../../protocol/outcome.ts';
+import type { Answer, Timing } from '../../protocol/what-if.ts';
 import { measureTitle } from '../../ui/features/what-if/answer-words.ts';
 import { verdictOf } from '../../ui/features/what-if/verdict.ts';
 import { connect } from './page-calls.ts';

@@ -5,7 +5,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Circumstances, ServiceSettings } from '../../../protocol/what-if.ts';
 import { SECOND, type Trial } from '../../copy/trial.ts';
-import { conditionOf } from './condition.ts';
+import { conditionOf } from '../../observer/condition.ts';
 
 const DEFAULT_HEARTBEAT: Micros = 5 * SECOND;
 const NANOS = 1e9;

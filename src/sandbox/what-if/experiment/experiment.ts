@@ -3,10 +3,12 @@
  * again. Each run then copies that, varies its luck, and repeats the action. A run depends only on the cluster, the
  * question and its two indexes, so it can be run again to be watched.
  */
+
 import { t } from '@lingui/core/macro';
 import { streamAt } from '../../../engine/kernel/random.ts';
 import { CallError } from '../../../protocol/call-error.ts';
 import type { Micros } from '../../../protocol/events.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
 import {
   type Answer,
   type Change,
@@ -15,18 +17,17 @@ import {
   type Question,
   type Run,
   type RunRef,
-  type Timing,
   type Variant,
   type WatchedSpan,
 } from '../../../protocol/what-if.ts';
 import { SECOND, type Trial, type TrialPlatform } from '../../copy/trial.ts';
+import { DataWatch } from '../../observer/data-watch.ts';
+import { LONGEST_RUN, Observer } from '../../observer/observer.ts';
 import type { RecordedInput } from '../../simulation/recording.ts';
 import type { World } from '../../simulation/world.ts';
 import { Action } from './action.ts';
 import { circumstancesOf, heartbeatOf } from './circumstances.ts';
-import { conditionOf } from './condition.ts';
 import { runLines, type Shells } from './lines.ts';
-import { LONGEST_RUN, Observer } from './observer.ts';
 import { isEmpty, type Offering, offeringOf, without, withWithdrawals } from './withdrawals.ts';
 
 export interface Setting {
@@ -36,7 +37,7 @@ export interface Setting {
   action: Action | readonly string[];
   shells: Shells;
   platform: TrialPlatform;
-  /** See `ObserverOptions`. */
+  /** A run ends soon after a new leader is elected, and measures only the time without one. */
   isElection?: boolean;
 }
 
@@ -54,7 +55,7 @@ interface Rested {
 }
 
 /** A cluster that has come to rest after a change. */
-interface Changed {
+interface Changed extends Pick<Variant, 'losses' | 'interrupted'> {
   trial: Trial;
   broken: string[];
   /** True if where its tasks are is luck, and may matter. */
@@ -62,18 +63,14 @@ interface Changed {
 }
 
 /** A run, and what the cluster offered before it and no longer does. */
-interface Outcome {
+interface Repeated {
   run: Run;
   gone: Offering;
 }
 
 interface PreparedVariant {
-  name: string;
-  timing: Timing;
+  facts: Omit<Variant, 'runs'>;
   action: Action;
-  /** The services that the change has broken. */
-  broken: string[];
-  placement: Variant['placement'];
   restedFor(run: number): Promise<Rested>;
 }
 
@@ -96,6 +93,7 @@ const GROUP = 10;
 const LONGEST_PHASE: Micros = 60 * SECOND;
 /** The action comes up to this much later, so that it meets the clients anywhere in their round. */
 const LONGEST_LEAD: Micros = 3 * SECOND;
+const AFTER_ELECTION: Micros = SECOND;
 const REHEARSAL_STEP: Micros = SECOND / 10;
 /** A watched run begins this long before the action. */
 const LEAD_IN: Micros = SECOND;
@@ -106,7 +104,7 @@ export class Experiment {
   readonly #action: Action;
   readonly #wasBusy: boolean;
   readonly #offering: Offering;
-  #usual: Outcome | undefined;
+  #usual: Repeated | undefined;
 
   private constructor(setting: Setting, rested: Rested, action: Action, wasBusy: boolean) {
     this.#setting = setting;
@@ -119,10 +117,8 @@ export class Experiment {
   /** Throws `CallError` if a line of the action fails. */
   static async prepare(setting: Setting): Promise<Experiment> {
     const { trial, action, shells, platform } = setting;
-    const before = conditionOf(trial.world.snapshot());
-    const broken = await comeToRest(trial, 0);
+    const { broken, wasBusy } = await comeToRest(trial, 0);
     const rested = { broken, copy: trial.freeze() };
-    const wasBusy = JSON.stringify(before) !== JSON.stringify(conditionOf(trial.world.snapshot()));
     if (action instanceof Action) return new Experiment(setting, rested, action, wasBusy && broken.length === 0);
     const rehearsal = rested.copy();
     await runLines(rehearsal, action, shells, platform);
@@ -140,7 +136,7 @@ export class Experiment {
     const variants = await this.#variants(changes);
     const wanted = runs ?? DEFAULT_RUNS;
     const answer: Answer = {
-      variants: variants.map(({ name, timing, broken, placement }) => ({ name, timing, broken, placement, runs: [] })),
+      variants: variants.map(({ facts }) => ({ ...facts, runs: [] })),
       runs: wanted,
       wanted,
       wasBusy: this.#wasBusy,
@@ -190,7 +186,7 @@ export class Experiment {
   async #variants(changes: readonly Change[]): Promise<PreparedVariant[]> {
     const all: Change[] = [{ name: 'unchanged', lines: [] }, ...changes];
     const firsts: Changed[] = [];
-    const actions: Action[] = [];
+    const actions: ({ action: Action } & Pick<Variant, 'interrupted'>)[] = [];
     for (const change of all) {
       firsts.push(await this.#changedInPlace(change));
       actions.push(await this.#actionWith(change));
@@ -203,12 +199,17 @@ export class Experiment {
     return all.map((change, index) => {
       const first = firsts[index]!;
       const groups: Rested[] = [];
+      const { action, interrupted = first.interrupted } = actions[index]!;
       return {
-        name: change.name,
-        timing: change.timing ?? 'before',
-        action: actions[index]!,
-        broken: first.broken.filter((service) => !this.#rested.broken.includes(service)),
-        placement: first.movesTasks ? [] : placementIn(first.trial),
+        facts: {
+          name: change.name,
+          timing: change.timing ?? 'before',
+          broken: first.broken.filter((service) => !this.#rested.broken.includes(service)),
+          losses: first.losses,
+          ...(interrupted && { interrupted }),
+          placement: first.movesTasks ? [] : placementIn(first.trial),
+        },
+        action,
         restedFor: async (run) => {
           const group = first.movesTasks ? Math.floor(run / GROUP) : 0;
           return (groups[group] ??= await aged(group === 0 ? first : await this.#changed(change, group)));
@@ -218,8 +219,8 @@ export class Experiment {
   }
 
   /** Lines that replace or follow the action are rehearsed once, and then repeated as a part of it. */
-  async #actionWith(change: Change): Promise<Action> {
-    if (isBefore(change)) return this.#action;
+  async #actionWith(change: Change): Promise<{ action: Action } & Pick<Variant, 'interrupted'>> {
+    if (isBefore(change)) return { action: this.#action };
     const [before, rehearsal] = [this.#rested.copy(), this.#rested.copy()];
     if (change.timing === 'after') {
       const repetition = this.#action.begin(rehearsal);
@@ -229,16 +230,19 @@ export class Experiment {
         await rehearsal.step(REHEARSAL_STEP);
       }
     }
-    await this.#runChange(rehearsal, change);
-    return new Action(rehearsal.inputs.slice(before.inputs.length), before.world, rehearsal.world);
+    const ran = await this.#runChange(rehearsal, change);
+    return { ...ran, action: new Action(rehearsal.inputs.slice(before.inputs.length), before.world, rehearsal.world) };
   }
 
-  async #runChange(trial: Trial, { name, lines }: Change): Promise<void> {
+  async #runChange(trial: Trial, { name, lines }: Change): Promise<Pick<Variant, 'interrupted'>> {
     const failure = (message: string): CallError => new CallError(t`The change "${name}" failed: ${message}`);
-    const [job] = await runLines(trial, lines, this.#setting.shells, this.#setting.platform).catch((error: unknown) => {
+    const {
+      jobs: [job],
+      interrupted,
+    } = await runLines(trial, lines, this.#setting.shells, this.#setting.platform).catch((error: unknown) => {
       throw error instanceof CallError ? failure(error.message) : error;
     });
-    if (job === undefined) return;
+    if (job === undefined) return interrupted === undefined ? {} : { interrupted };
     const advice = t`A background job does not go on in the copies. To act later, leave out the “&”, and run the commands after the action.`;
     throw failure(`${job} &\n${advice}`);
   }
@@ -263,23 +267,33 @@ export class Experiment {
   async #changed(change: Change, group: number): Promise<Changed> {
     const { copy, broken: known } = this.#rested;
     const trial = copy();
-    if (change.lines.length === 0 || !isBefore(change)) return { trial, broken: known, movesTasks: false };
+    if (change.lines.length === 0 || !isBefore(change)) return { trial, broken: known, movesTasks: false, losses: [] };
     const before = trial.world.snapshot();
     const phase = phaseOf(trial);
     if (group > 0) trial.apply({ kind: 'vary', luck: { series: -1, run: group, heartbeat: phase } });
-    await this.#runChange(trial, change);
+    const data = new DataWatch(trial.world);
+    trial.onEvents = (events) => data.note(events);
+    const ran = await this.#runChange(trial, change);
     // A node learns of another heartbeat period with its next heartbeat.
-    const broken = await comeToRest(trial, phase + SECOND);
+    const { broken } = await comeToRest(trial, phase + SECOND);
+    trial.onEvents = null;
     const ids = new Set(before.tasks.map(({ id }) => id));
-    const { tasks } = trial.world.snapshot();
+    const after = trial.world.snapshot();
+    const { tasks } = after;
     return {
+      ...ran,
       trial,
       broken,
+      losses: data.harms.flatMap((harm) =>
+        harm.is === 'split'
+          ? []
+          : { ...harm, isMoved: !sharesStorage(harm.service, before) && sharesStorage(harm.service, after) },
+      ),
       movesTasks: tasks.some(({ id, serviceName }) => !ids.has(id) && !known.includes(serviceName)),
     };
   }
 
-  async #usualOutcome(): Promise<Outcome> {
+  async #usualOutcome(): Promise<Repeated> {
     return (this.#usual ??= await this.#repeat(await leadIn(this.#rested, { variant: 0, run: 0 }), this.#action));
   }
 
@@ -290,27 +304,40 @@ export class Experiment {
     return withWithdrawals(run, without(gone, (await this.#usualOutcome()).gone));
   }
 
-  async #repeat(trial: Trial, action: Action): Promise<Outcome> {
+  async #repeat(trial: Trial, action: Action): Promise<Repeated> {
     await trial.advance(LEAD_IN);
     const hit = this.#hitIn(trial, action);
-    const observer = new Observer(trial, {
+    const { isElection } = this.#setting;
+    const ignored = this.#ignored;
+    // The services are known only while there is a leader.
+    let led = trial.world.snapshot();
+    const observer = new Observer(trial.world, {
+      judges: ({ name }) => !ignored.includes(name),
       expectsHarm: action.isFault,
-      ignored: this.#ignored,
-      countsRequests: true,
-      isElection: this.#setting.isElection ?? false,
+      ...(isElection && { isFinal: hasElected }),
     });
     const hitsLeader = action.hosts.includes(observer.condition.leader ?? '');
     const repetition = action.begin(trial);
-    await observer.follow(() => {
+    await observer.follow(trial, () => {
+      if (observer.condition.leader !== null) led = observer.snapshot;
       repetition.proceed();
       return !repetition.isDone;
     });
-    const { error } = repetition;
+    const [{ error }, { outcome }] = [repetition, observer];
+    const { leaderless = 0 } = outcome.figures;
     return {
-      run: { ...observer.result, hit, hitsLeader, ...(error && { error }) },
-      gone: without(this.#offering, observer.offering ?? this.#offering),
+      run: { ...outcome, ...(isElection && { figures: { leaderless } }), hit, hitsLeader, ...(error && { error }) },
+      gone: without(this.#offering, offeringOf(led)),
     };
   }
+}
+
+const hasElected = ({ leaderless, condition, began }: Observer, now: Micros): boolean =>
+  leaderless > 0 && condition.leader !== null && now - began >= leaderless + AFTER_ELECTION;
+
+function sharesStorage(service: string, { services, machines }: Snapshot): boolean {
+  const sources = services.find(({ name }) => name === service)?.mounts?.map(({ source }) => source) ?? [];
+  return machines.some(({ volumes = [] }) => volumes.some(({ name, shared }) => shared && sources.includes(name)));
 }
 
 function placementIn({ world }: Trial): Variant['placement'] {
@@ -325,13 +352,18 @@ const isBefore = ({ timing = 'before' }: Change): boolean => timing === 'before'
 /** A service counts as broken if it has lacked tasks this shortly before the end, as one in a crash loop has. */
 const RECENT: Micros = 30 * SECOND;
 
-/** Returns the services that lack tasks all the same. */
-async function comeToRest(trial: Trial, least: Micros): Promise<string[]> {
-  const observer = new Observer(trial, { least });
-  await observer.follow();
+/** `broken` are the services that lack tasks all the same. */
+async function comeToRest(trial: Trial, least: Micros): Promise<{ broken: string[]; wasBusy: boolean }> {
+  const observer = new Observer(trial.world, { least, areRequestsFailing: () => false });
+  const stateOf = (): string => JSON.stringify([observer.condition, observer.short, observer.updating]);
+  const before = stateOf();
+  await observer.follow(trial);
   const recent = [...observer.disturbedAt].filter(([, at]) => trial.world.now - at < RECENT).map(([name]) => name);
-  const short = observer.condition.short.map(({ service }) => service);
-  return observer.isCalm ? [] : [...new Set([...short, ...recent])];
+  const short = observer.short.map(({ service }) => service);
+  return {
+    broken: observer.calmFor === null ? [...new Set([...short, ...recent])] : [],
+    wasBusy: before !== stateOf(),
+  };
 }
 
 const phaseOf = ({ world }: Trial): Micros => Math.min(heartbeatOf(world.snapshot()), LONGEST_PHASE);

@@ -6,8 +6,8 @@ import type { Repeatable } from '../../../protocol/repeatable.ts';
 import { isChange } from '../../history/action-log.ts';
 import { commandOf, indexedActions } from '../../history/past-actions.ts';
 import type { TimeTravel } from '../../history/time-travel.ts';
+import { conditionOf } from '../../observer/condition.ts';
 import type { RecordedInput, SessionInput } from '../../simulation/recording.ts';
-import { conditionOf } from './condition.ts';
 
 /** Two clicks that are meant to break two things at once are no further apart. */
 const AT_ONCE: Micros = 3_000_000;

@@ -1,9 +1,9 @@
 /** One container of each service is killed. In a second experiment, so is the one that replaces it. */
 import { t } from '@lingui/core/macro';
 import type { Trial } from '../../../sandbox/copy/trial.ts';
+import { type LiveTask, taskInPlaceOf } from '../../../sandbox/observer/standing.ts';
 import type { Baseline } from '../baseline.ts';
 import type { Plan } from '../plan.ts';
-import { type LiveTask, taskInPlaceOf } from '../standing.ts';
 import type { Subject } from '../subjects.ts';
 
 export function kill(trial: Trial, { machine, container }: LiveTask): void {

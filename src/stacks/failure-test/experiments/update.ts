@@ -7,11 +7,11 @@ import type { Failure } from '../../../protocol/failure-test.ts';
 import type { DropReason } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../../sandbox/copy/trial.ts';
+import type { Standing } from '../../../sandbox/observer/standing.ts';
 import type { Baseline } from '../baseline.ts';
 import { type Evidence, failure, findingAbout } from '../evidence.ts';
 import { changeSpec, type Plan, type Steps, wait } from '../plan.ts';
 import { isBehindTraefik } from '../routes.ts';
-import type { Standing } from '../standing.ts';
 import { type Subject, startsFirst } from '../subjects.ts';
 import type { Traffic } from '../traffic.ts';
 

@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../../sandbox/copy/trial.ts';
+import { standingsOf } from '../../../sandbox/observer/standing.ts';
 import type { Explanation } from '../evidence.ts';
-import { standingsOf } from '../standing.ts';
 import type { Subject } from '../subjects.ts';
 
 /** An older line may be from the program's start, and have nothing to do with the requests. */

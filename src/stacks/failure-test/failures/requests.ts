@@ -5,10 +5,10 @@ import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { SECOND } from '../../../sandbox/copy/trial.ts';
+import { PATIENCE } from '../../../sandbox/observer/observer.ts';
+import { standingsOf } from '../../../sandbox/observer/standing.ts';
 import { type Evidence, explainFinding, failure } from '../evidence.ts';
-import { REQUEST_PATIENCE } from '../observe.ts';
 import { hasRulesOnlyOnContainers, isTraefik, type Route, routeText } from '../routes.ts';
-import { standingsOf } from '../standing.ts';
 import type { Subject } from '../subjects.ts';
 import { callToItself } from './own-errors.ts';
 import { guessedLabels, guessedSettings, hasGuessedConfiguration } from './premises.ts';
@@ -22,7 +22,7 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
   const { snapshot, plan, baseline } = evidence;
   const { subjects } = baseline;
   const address = routeText(route);
-  const seconds = REQUEST_PATIENCE / SECOND;
+  const seconds = PATIENCE / SECOND;
   const symptom = plan.isBaseline
     ? t`Requests to ${address} fail.`
     : t`Requests to ${address} still fail ${seconds} s after every service is back.`;

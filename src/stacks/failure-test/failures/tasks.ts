@@ -11,11 +11,11 @@ import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Finding, FindingCode } from '../../../protocol/finding.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import { SECOND } from '../../../sandbox/copy/trial.ts';
+import type { Standing } from '../../../sandbox/observer/standing.ts';
 import type { Baseline } from '../baseline.ts';
 import { type Evidence, type Explanation, explainFinding, failure, findingAbout } from '../evidence.ts';
-import { TASK_PATIENCE } from '../observe.ts';
+import { TASK_PATIENCE } from '../plan-watch.ts';
 import { isReached } from '../routes.ts';
-import type { Standing } from '../standing.ts';
 import { keepsMajority, PIN, type Subject, withCallers } from '../subjects.ts';
 import { guessedHardware, guessedLabels, guessedSettings, guessedSize, hasGuessedConfiguration } from './premises.ts';
 
@@ -112,7 +112,9 @@ function shortage({ service, live, wanted }: Standing, evidence: Evidence): Fail
   };
   const shortfall = plan.isBaseline
     ? t`${name} has ${running} of ${desired} tasks running.`
-    : t`${name} does not recover: ${running} of ${desired} tasks run.`;
+    : evidence.isCutOff
+      ? t`${name} is not back after ${minutes} minutes: ${running} of ${desired} tasks run.`
+      : t`${name} does not recover: ${running} of ${desired} tasks run.`;
   const symptom = isUpdate ? t`The update of ${name} does not finish.` : shortfall;
   const problemAfterFault = (): ProblemId =>
     isUpdate && finding?.code !== 'crash-loop' ? 'update-stuck' : problemOf(subject, finding, evidence);

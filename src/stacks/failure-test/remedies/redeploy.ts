@@ -3,11 +3,11 @@ import type { Service } from '../../../docker/engine-api.ts';
 import { CallError } from '../../../protocol/call-error.ts';
 import { sandboxOf } from '../../../sandbox/copy/sandbox.ts';
 import { Trial } from '../../../sandbox/copy/trial.ts';
+import { managerOf } from '../../../sandbox/observer/standing.ts';
 import { formWorld } from '../../../sandbox/simulation/world.ts';
 import { runDeployment } from '../../import/read-import.ts';
 import { deployCommand } from '../../import/scenario-for-stack.ts';
 import type { Baseline } from '../baseline.ts';
-import { managerOf } from '../standing.ts';
 import type { TestOrder } from '../test-order.ts';
 
 /** Throws `CallError` if Docker refuses the files. */

@@ -2,7 +2,7 @@
 import { createCluster } from '../../../images/clusters.ts';
 import type { ImportRequest } from '../../../protocol/import.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
-import { standingsOf } from '../../../stacks/failure-test/standing.ts';
+import { standingsOf } from '../../../sandbox/observer/standing.ts';
 import { tryImport } from '../../../stacks/import/read-import.ts';
 
 const MINUTE = 60_000_000;

@@ -3,7 +3,8 @@ import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { type Difference, isTime, measuresOf, sampleOf } from '../../../diagnosis/what-if/differences.ts';
 import { shortList } from '../../../diagnosis/words/wording.ts';
-import { type Answer, isPaused, type Measure, type Run, type Variant } from '../../../protocol/what-if.ts';
+import { isPaused, type Measure } from '../../../protocol/outcome.ts';
+import type { Answer, Run, Variant } from '../../../protocol/what-if.ts';
 import { decimalText } from '../../narration/time-text.ts';
 
 /** `figure` is `Infinity` for never. */
@@ -33,7 +34,7 @@ const awaitedNodes = ({ figures, failedNodes, markedDown }: Run): readonly strin
 
 /** The update is paused, and nothing else is wrong. */
 export const isOnlyPaused = ({ update, short, shutDown, figures }: Run): boolean =>
-  isPaused(update) && !short && !shutDown && figures.leaderless !== null;
+  isPaused(update) && short.length === 0 && !shutDown && figures.leaderless !== null;
 
 export function measureTitle(measure: Measure, variants: readonly Pick<Variant, 'runs'>[]): string {
   const runs = allRuns(variants);
@@ -185,8 +186,8 @@ export function endingText({ runs }: Variant, isChanged: boolean): string[] {
   if (count > 0) return [t`Luck decides: the swarm recovers in ${count} of ${total} runs.`];
   if (stuck.figures.leaderless === null) return [t`No leader is elected, so no task is replaced.`];
   const time = roughly(stuck.seconds);
-  if (!stuck.short)
+  if (!stuck.short[0])
     return [isPaused(stuck.update) ? t`The update is paused.` : t`The update is still under way after ${time}.`];
-  const { service, running, desired } = stuck.short;
+  const { service, running, desired } = stuck.short[0];
   return [...paused, t`After ${time}, ${service} still has ${running} of ${desired} tasks.`];
 }

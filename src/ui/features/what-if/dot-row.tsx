@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { pointer, select } from 'd3-selection';
 import { type JSX, type KeyboardEvent, type MouseEvent, useLayoutEffect, useRef, useState } from 'react';
-import type { Measure } from '../../../protocol/what-if.ts';
+import type { Measure } from '../../../protocol/outcome.ts';
 import { figureText } from './answer-words.ts';
 import { type Dot, layOutDots, type RowShape } from './dot-layout.ts';
 

@@ -6,6 +6,7 @@ import { type JSX, useEffect } from 'react';
 import { caveatsOf } from '../../../diagnosis/what-if/caveats.ts';
 import { sampledRuns, sampleOf } from '../../../diagnosis/what-if/differences.ts';
 import { medianIndex } from '../../../lib/statistics.ts';
+import type { Measure } from '../../../protocol/outcome.ts';
 import {
   type Answer,
   type Circumstances,
@@ -13,7 +14,6 @@ import {
   DEFAULT_RUNS,
   type Inquiry,
   MANAGERS_TABLE,
-  type Measure,
   NOTHING,
   type Question,
   type RunRef,

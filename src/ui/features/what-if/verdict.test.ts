@@ -9,6 +9,13 @@ const RUNS = 50;
 const HEALTHY: Run = {
   figures: { recovered: 27 },
   seconds: 60,
+  ending: 'rest',
+  data: [],
+  short: [],
+  outages: {},
+  managers: { reachable: 3, total: 3 },
+  waited: {},
+  decisions: [],
   hit: [],
   hitsLeader: false,
   failedNodes: [],
@@ -34,6 +41,7 @@ function answerOf(usual: Partial<Run>, changed: (index: number) => Partial<Run>,
     name: '',
     timing: 'before',
     broken: [],
+    losses: [],
     placement: [],
     runs: Array.from({ length: RUNS }, (_, index) => ({ ...HEALTHY, ...run(index) })),
   });
@@ -98,7 +106,7 @@ test('a difference in time does not hide one in failed requests, and each side n
 });
 
 const PAUSED = { update: 'paused', figures: { recovered: null } };
-const STRANDED = { ...PAUSED, wasShort: true, short: { service: 'web', running: 5, desired: 6 } };
+const STRANDED = { ...PAUSED, wasShort: true, short: [{ service: 'web', running: 5, desired: 6 }] };
 
 test.each<[string, Partial<Run>, Partial<Run>]>([
   ['Tasks would stay missing.', PAUSED, STRANDED],

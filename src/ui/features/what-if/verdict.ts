@@ -11,7 +11,8 @@ import {
   withdrawnIn,
 } from '../../../diagnosis/what-if/differences.ts';
 import { shortList } from '../../../diagnosis/words/wording.ts';
-import { type Answer, isPaused, type Measure, type Run, type Variant } from '../../../protocol/what-if.ts';
+import { isPaused, type Measure } from '../../../protocol/outcome.ts';
+import type { Answer, Run, Variant } from '../../../protocol/what-if.ts';
 import {
   chartedMeasures,
   differenceText,
@@ -184,7 +185,7 @@ function graveHarm(unchanged: Variant, changed: Variant, differences: Difference
     loss && differenceText(loss, unchanged, changed),
     isMore(({ update }) => isPaused(update)) && t`The update would fail and be paused.`,
     endless('recovered'),
-    isMore(isStuck) && isMore(({ short }) => short !== undefined) && t`Tasks would stay missing.`,
+    isMore(isStuck) && isMore(({ short }) => short.length > 0) && t`Tasks would stay missing.`,
     services && t`The change itself would leave ${services} short of tasks.`,
     isRefused && t`The action would fail.`,
     hasUpdateFailed && t`The update would fail and be rolled back.`,
