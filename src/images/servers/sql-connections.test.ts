@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { Random, seedStream } from '../../engine/kernel/random.ts';
 import { sqlServer } from '../../testing/fixtures/runtime/sql-driver.ts';
 
 function bank(image = 'postgres:17') {
@@ -57,6 +58,16 @@ it('keeps only committed rows in the volume, across its pages', () => {
   const { query } = sqlServer('postgres:17', process.disk).connect();
   expect(query('SELECT count(*), sum(money) FROM accounts').rows).toEqual([[299, 45_150 + 27 - 300]]);
   expect(query('INSERT INTO accounts VALUES (5, 0)').code).toBe('23505');
+});
+
+it('lets one connection at a time hold an advisory lock', () => {
+  const { a, b } = bank();
+  a.query('SELECT pg_advisory_lock(7)');
+  expect(b.query('SELECT pg_try_advisory_lock(7), pg_try_advisory_lock(8)').rows).toEqual([['f', 't']]);
+  expect(b.query('SELECT pg_advisory_xact_lock(7)')).toBeUndefined();
+  a.query('SELECT pg_advisory_unlock(7)');
+  expect(b.last().columns).toEqual(['pg_advisory_xact_lock']);
+  expect(a.query('SELECT pg_try_advisory_lock(7)').rows).toEqual([['t']]);
 });
 
 it('keeps the tables of two databases apart', () => {
@@ -124,4 +135,22 @@ it('calls valid SQL that it lacks a gap, and not an error', () => {
   expect(bank('mysql:8.4').a.query('INSERT INTO accounts VALUES (3, 3) RETURNING id').mysql).toMatch(
     /^1064 .*near 'RETURNING id'/,
   );
+});
+
+it('answers from its own rows while a fork of the same server uses SQLite too', () => {
+  const rng = new Random(seedStream(1, 'forks'));
+  const forks = [bank(), bank()].map(({ a }) => a.query);
+  for (let i = 0; i < 300; i++) {
+    const [query, id] = [forks[rng.int(2)], rng.int(8)];
+    const changes = [
+      raise(id),
+      `DELETE FROM accounts WHERE id = ${id}`,
+      `INSERT INTO accounts VALUES (${id}, 0) ON CONFLICT DO NOTHING`,
+    ];
+    expect(query([...changes, 'BEGIN', 'ROLLBACK', 'COMMIT'][rng.int(6)]).ok).toBe(true);
+    // Only the query with a condition reaches SQLite.
+    expect(query('SELECT id, money FROM accounts WHERE id >= 0').rows).toEqual(
+      query('SELECT id, money FROM accounts').rows,
+    );
+  }
 });

@@ -130,6 +130,8 @@ export interface Transaction {
   /** Who ends it: the statement, the last statement of the request, or the client. */
   scope: 'statement' | 'request' | 'client';
   savepoints: { name: string; changes: Changes }[];
+  /** The advisory locks that end with it. */
+  locks?: string[];
   /** In PostgreSQL, an error ends all work until the rollback. */
   isAborted?: boolean;
 }
@@ -141,6 +143,8 @@ export interface Connection {
   transaction?: Transaction;
   /** The connection whose transaction it waits for. */
   waitsFor?: number;
+  /** Its advisory locks, each as often as it was taken. */
+  locks?: string[];
   lastInsertId?: number;
   /** After `SET FOREIGN_KEY_CHECKS = 0` in MySQL. */
   ignoresForeignKeys?: boolean;

@@ -4,8 +4,8 @@
  */
 import { KEEP_GOING, type SqlAnswer, type SqlOutcome, type SqlResult } from '../../lib/clients/psql.ts';
 import { memoized } from '../../lib/memoized.ts';
-import { Blocked, NotSimulated, SqlError } from './errors.ts';
-import { done, isMysql, type Session } from './session.ts';
+import { Blocked, mysqlSyntaxError, NotSimulated, SqlError } from './errors.ts';
+import { done, isMysql, type Session, spend } from './session.ts';
 import { control } from './statements/control.ts';
 import {
   alterTable,
@@ -21,17 +21,7 @@ import { insert, insertOfCopy, remove, select, update } from './statements/queri
 import { runServerStatement } from './statements/server.ts';
 import { trimMirrors } from './store/mirror.ts';
 import { begin, commit, copyOf } from './store/transactions.ts';
-import {
-  as,
-  lacking,
-  mysqlSyntaxError,
-  type NodeName,
-  type NodeOf,
-  nameOf,
-  namesOf,
-  parse,
-  type Statement,
-} from './syntax/parse.ts';
+import { as, lacking, type NodeName, type NodeOf, nameOf, namesOf, parse, type Statement } from './syntax/parse.ts';
 import { statementsOf, TOKENS, unescaped } from './syntax/script.ts';
 
 const STATEMENTS: { [Name in NodeName]?: (session: Session, node: NodeOf<Name>, statement: Statement) => SqlResult } = {
@@ -65,7 +55,7 @@ export function runSql(session: Session): SqlAnswer | null {
   const keepsGoing = text.startsWith(KEEP_GOING);
   const statements = SPLITTERS[session.dialect](text.slice(keepsGoing ? KEEP_GOING.length : 0));
   trimMirrors();
-  // PostgreSQL runs all statements of a driver's query in one transaction.
+  // PostgreSQL runs all statements of a driver's query in one transaction. Simplified: those of `psql -c` commit alone.
   const scope = values && !isMysql(session) ? 'request' : 'statement';
   while (outcomes.length < statements.length && (keepsGoing || outcomes.at(-1)?.ok !== false)) {
     begin(session, scope);
@@ -148,7 +138,8 @@ function checkRequest(session: Session, statements: readonly string[]): void {
 }
 
 function run(session: Session, text: string): SqlResult {
-  const [, head, lines] = /^(COPY [^;]* FROM stdin);[^\n]*\n(.*)\\\.$/is.exec(text) ?? [];
+  spend(session, text.length);
+  const [, head, lines] = /^(COPY [^;]{1,2000} FROM stdin);[^\n]*\n(.*)\\\.$/is.exec(text) ?? [];
   const served = runServerStatement(session, text);
   if (served) return served;
   const statement = parse(session, head ?? text);

@@ -41,3 +41,9 @@ export function unknownColumn(name: string, table?: string): SqlError {
   const postgres = `column "${name}"${table === undefined ? '' : ` of relation "${table}"`} does not exist`;
   return new SqlError('42703', postgres, `1054 (42S22): Unknown column '${name}' in 'field list'`, { missing: name });
 }
+
+export function mysqlSyntaxError(near: string, isMariaDb: boolean): SqlError {
+  const server = isMariaDb ? 'MariaDB' : 'MySQL';
+  const mysql = `1064 (42000): You have an error in your SQL syntax; check the manual that corresponds to your ${server} server version for the right syntax to use near '${near.slice(0, 80)}' at line 1`;
+  return new SqlError('42601', `syntax error at or near "${near.split(/\s/)[0]}"`, mysql);
+}

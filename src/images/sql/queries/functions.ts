@@ -2,10 +2,11 @@
 import type { Dialect } from '../data.ts';
 import { NotSimulated, SqlError } from '../errors.ts';
 import { isMysql, type Session } from '../session.ts';
-import { tablesIn } from '../store/catalogue.ts';
+import { findTable, tablesIn } from '../store/catalogue.ts';
 import { elementsOf } from '../values/cells.ts';
 import * as decimals from '../values/decimals.ts';
 import { BIGINT, BOOL, FLOAT, INT, NUMERIC, TEXT, UUID } from '../values/types.ts';
+import { ADVISORY_LOCKS } from './locks.ts';
 import { arithmetic, compared } from './operators.ts';
 import { binary, type Definition, type Definitions, nullary, typed, unary } from './signatures.ts';
 import {
@@ -121,7 +122,16 @@ const OTHER_FUNCTIONS: Definitions = {
     }),
   },
   postgres: {
+    ...ADVISORY_LOCKS,
     current_database: database,
+    to_regclass: unary((session, name) =>
+      strict(
+        session,
+        TEXT,
+        [cast(session, name, TEXT)],
+        (text: string) => findTable(session, { relname: text.replace(/^public\./, '') })?.name ?? null,
+      ),
+    ),
     random,
     'gen_random_uuid uuid_generate_v4': uuid,
     cardinality: unary((session, array) =>

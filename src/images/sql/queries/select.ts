@@ -1,23 +1,21 @@
 /** Translates `SELECT` for SQLite, and refuses what the real servers refuse. */
 import type { Node, ResTarget, SelectStmt, WithClause } from '@pgsql/types';
-import { SqlError } from '../errors.ts';
+import { mysqlSyntaxError, SqlError } from '../errors.ts';
 import { isMysql, type Session } from '../session.ts';
 import { isSameName, placesOf, primaryKeyOf } from '../store/catalogue.ts';
-import { all, as, itemsOf, lacking, mysqlSyntaxError, nameOf, namesOf, spellingOf } from '../syntax/parse.ts';
+import { all, as, itemsOf, lacking, nameOf, namesOf, spellingOf } from '../syntax/parse.ts';
 import { BIGINT, typeNameOf } from '../values/types.ts';
 import { conditionOf, nested, ordering, termOf, termsOf } from './expressions.ts';
+import { lockedRows } from './locks.ts';
 import { type Field, fieldsOf, findField, type Grouping, inner, type Query, type Scope, within } from './scope.ts';
 import { addItem, addSource, newAlias } from './sources.ts';
-import { cast, cellOf, condition, equalityKey, mismatch, type Term, unified } from './terms.ts';
+import { cast, cellOf, condition, equalityKey, mismatch, type Term, unified, valuesQuery } from './terms.ts';
 
 export const rootScope = (session: Session): Scope => ({
   session,
   sources: [],
   named: new Map(),
-  select: (outer, node) => {
-    if (node.lockingClause) lacking('FOR UPDATE in a subquery');
-    return translateSelect(outer, node);
-  },
+  select: translateQuery,
   counts: { aliases: 0, depth: 0 },
 });
 
@@ -195,10 +193,7 @@ export function storedOrder({ session, sources }: Scope): string[] {
   });
 }
 
-export function limitsOf(
-  scope: Scope,
-  { limitCount, limitOffset, limitOption }: SelectStmt,
-): [limit: number, offset: number] {
+function limitsOf(scope: Scope, { limitCount, limitOffset, limitOption }: SelectStmt): [limit: number, offset: number] {
   const { session } = scope;
   if (limitOption === 'LIMIT_OPTION_WITH_TIES') lacking('WITH TIES');
   const read = (node: Node | undefined, clause: string, code: string): number | undefined => {
@@ -213,8 +208,17 @@ export function limitsOf(
   return [read(limitCount, 'LIMIT', '2201W') ?? -1, read(limitOffset, 'OFFSET', '2201X') ?? 0];
 }
 
+/** A query with `FOR UPDATE` runs at once, and then stands for the rows that it has locked. */
+export function translateQuery(outer: Scope, node: SelectStmt, titles?: readonly string[]): Query {
+  if (!node.lockingClause) return translateSelect(outer, node, titles);
+  const query = translateSelect(outer, { ...node, limitCount: undefined, limitOffset: undefined }, titles);
+  const rows = valuesQuery(lockedRows(node, query, limitsOf(outer, node)), query.fields.length);
+  const fields = query.fields.map(({ name, type }, i) => ({ name, type, sql: `c${i}` }));
+  return { fields, sql: (terms = fields) => `SELECT ${listed(terms)} FROM (${rows})` };
+}
+
 /** Also returns the query's own scope. */
-export function translateSelect(outer: Scope, node: SelectStmt, titles?: readonly string[]): Query & { scope: Scope } {
+function translateSelect(outer: Scope, node: SelectStmt, titles?: readonly string[]): Query & { scope: Scope } {
   return nested(outer, () => {
     const { session } = outer;
     const { distinctClause, havingClause, sortClause, whereClause } = node;
@@ -247,7 +251,7 @@ export function translateSelect(outer: Scope, node: SelectStmt, titles?: readonl
     scope.grouping = undefined;
     // A part of a compound query may have no order in SQLite.
     const isOutermost = outer.outer === undefined && outer.counts.depth === 1;
-    if (!isGrouped && !distinctClause && (isOutermost || order.length > 0 || node.limitCount))
+    if (!isGrouped && !distinctClause && (isOutermost || node.lockingClause || order.length > 0 || node.limitCount))
       order.push(...storedOrder(scope));
     const [limit, offset] = limitsOf(scope, node);
     const rest = [

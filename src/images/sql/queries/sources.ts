@@ -6,11 +6,12 @@ import { isMysql } from '../session.ts';
 import { tableNamed } from '../store/catalogue.ts';
 import { mirrorOf } from '../store/mirror.ts';
 import { as, itemsOf, lacking, namesOf } from '../syntax/parse.ts';
-import { INT } from '../values/types.ts';
+import { INT, TEXT } from '../values/types.ts';
+import { catalogueNamed } from './catalogues.ts';
 import { conditionOf, nested, termsOf } from './expressions.ts';
 import { compared } from './operators.ts';
 import { type Field, findField, inner, type Scope, type Source } from './scope.ts';
-import { cast, cellOf, settled } from './terms.ts';
+import { cast, cellOf, settled, valuesQuery } from './terms.ts';
 
 export const newAlias = ({ counts }: Scope): string => `s${counts.aliases++}`;
 
@@ -43,6 +44,18 @@ export function addTable(scope: Scope, name: RangeVar): string {
   const alias = name.alias ?? { aliasname: name.relname };
   const named = name.schemaname ? undefined : scope.named.get(name.relname!);
   if (named) return addSource(scope, named.alias, named.fields, alias);
+  const catalogue = catalogueNamed(scope.session, name);
+  if (catalogue) {
+    const { names, rows } = catalogue;
+    const item = addSource(
+      scope,
+      `(${valuesQuery(rows, names.length)})`,
+      names.map((one) => ({ name: one, type: TEXT })),
+      alias,
+    );
+    scope.sources.at(-1)!.isPartial = true;
+    return item;
+  }
   const table = tableNamed(scope.session, name);
   if (!table.query) return addSource(scope, mirrorOf(scope.session, table).name, table.columns, alias, table);
   const query = scope.select({ ...inner(scope), outer: undefined, named: new Map() }, as('SelectStmt', table.query)!);

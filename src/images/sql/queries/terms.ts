@@ -27,6 +27,13 @@ export function constant(value: Cell, type: Type): Term {
   return { sql: value === null ? 'NULL' : typeof value === 'string' ? quote(value) : `(${value})`, type, value };
 }
 
+/** Returns a query that gives these rows, with the columns `c0`, `c1` and so on. */
+export function valuesQuery(rows: readonly Row[], width: number): string {
+  const columns = Array.from({ length: width }, (_, i) => `${rows.length > 0 ? `column${i + 1}` : 'NULL'} AS c${i}`);
+  const tuples = rows.map((row) => `(${row.map((cell) => constant(cell, TEXT).sql)})`);
+  return `SELECT ${columns} ${rows.length > 0 ? `FROM (VALUES ${tuples})` : 'WHERE 0'}`;
+}
+
 /** Calls a function for each row, even if its arguments are constants. */
 export function volatile(
   session: Session,
@@ -204,7 +211,7 @@ export function condition(session: Session, term: Term, construct: string): Term
   return result;
 }
 
-/** Returns what SQLite has to compare to find equal values. */
+/** Returns what SQLite has to compare to find equal values. Simplified: decimals count to 15 digits, and case only in ASCII. */
 export function equalityKey(session: Session, term: Term): string {
   const { kind } = term.type;
   if (kind === 'numeric') return `CAST(${term.sql} AS REAL)`;

@@ -2,7 +2,7 @@
 import type * as Tree from '@pgsql/types';
 import type { SqlResult } from '../../../lib/clients/psql.ts';
 import type { Column, Constraint, Row, Table } from '../data.ts';
-import { SqlError } from '../errors.ts';
+import { mysqlSyntaxError, SqlError } from '../errors.ts';
 import { conditionOf } from '../queries/expressions.ts';
 import { rootScope } from '../queries/select.ts';
 import { cellOf, constant, settled } from '../queries/terms.ts';
@@ -22,7 +22,7 @@ import {
 } from '../store/catalogue.ts';
 import { allTables, define, holderOf, rowsOf, waitFor } from '../store/transactions.ts';
 import { TOUCHED, UNSIGNED } from '../syntax/mysql.ts';
-import { all, as, itemsOf, lacking, mysqlSyntaxError, namesOf, type Statement } from '../syntax/parse.ts';
+import { all, as, itemsOf, lacking, namesOf, type Statement } from '../syntax/parse.ts';
 import { isNumber, typeNameOf, typeOf } from '../values/types.ts';
 import { assigned, checkParents, defaultOf, defaultTerm, insertRow, rowScope } from './rows.ts';
 

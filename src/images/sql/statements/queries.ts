@@ -14,7 +14,7 @@ import type { Cell, Column, Constraint, Row, Table } from '../data.ts';
 import { SqlError } from '../errors.ts';
 import { conditionOf, termOf } from '../queries/expressions.ts';
 import { type Field, inner, rowSource, type Scope, within } from '../queries/scope.ts';
-import { limitsOf, resultsOf, rootScope, storedOrder, translateSelect, withScope } from '../queries/select.ts';
+import { resultsOf, rootScope, storedOrder, translateQuery, withScope } from '../queries/select.ts';
 import { addItem, addTable } from '../queries/sources.ts';
 import { cellOf, constant, run, type Term, volatile } from '../queries/terms.ts';
 import { now } from '../queries/time-functions.ts';
@@ -22,7 +22,6 @@ import { done, isMysql, type Session } from '../session.ts';
 import { isUnique, placeOf, storedTable } from '../store/catalogue.ts';
 import { mirrorOf } from '../store/mirror.ts';
 import { isSameRow } from '../store/row-index.ts';
-import { holderOf, holdsRow, lockRow } from '../store/transactions.ts';
 import { all, as, itemsOf, lacking, type Statement } from '../syntax/parse.ts';
 import { shown } from '../values/cells.ts';
 import { BIGINT, TEXT } from '../values/types.ts';
@@ -54,31 +53,9 @@ function resultOf(session: Session, tag: string, fields: readonly Column[], rows
 export function select(session: Session, node: SelectStmt, { titles }: Statement): SqlResult {
   const quick = shortcut(session, node, titles);
   if (quick) return resultOf(session, `SELECT ${quick.rows.length}`, quick.fields, quick.rows);
-  const lock = all('LockingClause', node.lockingClause)[0];
-  const unlimited = lock ? { ...node, limitCount: undefined, limitOffset: undefined } : node;
-  const { fields, sql, scope } = translateSelect(rootScope(session), unlimited, titles);
-  if (!lock) {
-    const rows = run(session, sql());
-    return resultOf(session, `SELECT ${rows.length}`, fields, rows);
-  }
-  const [source, other] = scope.sources;
-  if (!source?.stored || other || node.groupClause || node.distinctClause || lock.waitPolicy === 'LockWaitError')
-    lacking('this form of FOR UPDATE');
-  const { table, alias } = source.stored;
-  const stored = (row: Row): Row => mirrorOf(session, table).rows.get(Number(row.at(-1)))!;
-  const [limit, offset] = limitsOf(scope, node);
-  const rows = run(session, sql([...fields, { sql: `${alias}.rowid`, type: BIGINT }]))
-    .filter((row) => row.at(-1) !== null)
-    .map((row) => [row, stored(row)] as const)
-    .filter(([, row]) => lock.waitPolicy !== 'LockWaitSkip' || holderOf(session, holdsRow(table, row)) === undefined)
-    .slice(offset, limit < 0 ? undefined : offset + limit);
-  for (const [, row] of rows) lockRow(session, table, row);
-  return resultOf(
-    session,
-    `SELECT ${rows.length}`,
-    fields,
-    rows.map(([row]) => row),
-  );
+  const { fields, sql } = translateQuery(rootScope(session), node, titles);
+  const rows = run(session, sql());
+  return resultOf(session, `SELECT ${rows.length}`, fields, rows);
 }
 
 const aliasOf = ({ alias, relname }: RangeVar): string => alias?.aliasname ?? relname!;

@@ -5,11 +5,10 @@
 import type { SqlResult } from '../../../lib/clients/psql.ts';
 import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Dialect } from '../data.ts';
-import { NotSimulated, SqlError, unknownDatabase } from '../errors.ts';
+import { mysqlSyntaxError, NotSimulated, SqlError, unknownDatabase } from '../errors.ts';
 import { done, isMysql, type Session } from '../session.ts';
 import { databaseOf, tablesIn } from '../store/catalogue.ts';
 import { allTables, define } from '../store/transactions.ts';
-import { mysqlSyntaxError } from '../syntax/parse.ts';
 import { plainOf } from '../syntax/script.ts';
 
 type Statement = readonly [RegExp, (session: Session, match: RegExpExecArray) => SqlResult, Dialect?];
@@ -18,10 +17,12 @@ type Statement = readonly [RegExp, (session: Session, match: RegExpExecArray) =>
 const RUN_ON =
   /^(?:CREATE (?:DATABASE|USER)|USE|DROP DATABASE)\b[^$]*? ((?:(?:CREATE|DROP) (?:TABLE|DATABASE|USER)|INSERT INTO|USE) .*)/is;
 
+const MAX_LENGTH = 2000;
+
 /** Returns null if the statement is not one of these. */
 export function runServerStatement(session: Session, statement: string): SqlResult | null {
-  if (/^(INSERT|UPDATE|DELETE|CREATE TABLE)\b|^SELECT (?!.*(@@|pg_database|mysql\.user))/is.test(statement))
-    return null;
+  if (statement.length > MAX_LENGTH) return null;
+  if (/^(INSERT|UPDATE|DELETE|CREATE TABLE)\b|^SELECT (?!.*(@@|mysql\.user))/is.test(statement)) return null;
   const text = plainOf(statement, session.dialect);
   const second = RUN_ON.exec(text.replace(/'[^']*'/g, "''"))?.[1];
   if (second) throw mysqlSyntaxError(second, session.isMariaDb);
@@ -42,7 +43,6 @@ const tableNames = (session: Session): string[] => tablesIn(session, databaseOf(
 const STATEMENTS: readonly Statement[] = [
   [/^SHOW (DATABASES|SCHEMAS)$/i, ({ data }) => column('Database', data.databases), 'mysql'],
   [/^\\l(ist)?\+?$/, ({ data }) => column('Name', data.databases), 'postgres'],
-  [/^SELECT datname FROM pg_database$/i, ({ data }) => column('datname', data.databases), 'postgres'],
   [/^SHOW TABLES$/i, (session) => column(`Tables_in_${session.connection.database}`, tableNames(session)), 'mysql'],
   [/^\\dt?$/, listTables, 'postgres'],
   [/^SELECT user FROM mysql\.user$/i, ({ data }) => column('user', Object.keys(data.passwords)), 'mysql'],

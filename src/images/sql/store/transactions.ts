@@ -5,10 +5,11 @@
  */
 import { type Cell, type Changes, type Draft, PAGE_ROWS, type Row, type Table, type Transaction } from '../data.ts';
 import { Blocked, NotSimulated } from '../errors.ts';
-import { isMysql, type Session } from '../session.ts';
+import { isMysql, type Session, spend } from '../session.ts';
 import { folded, hasRow, rowsLike } from './row-index.ts';
 
 const MAX_ROWS = 500_000;
+const STEPS_PER_MOVED_ROW = 10;
 
 export function begin({ connection, now }: Session, scope: Transaction['scope']): Transaction {
   return (connection.transaction ??= {
@@ -42,6 +43,7 @@ export function commit(session: Session): void {
       const firstChanged = table.rows.findIndex((row, i) => row !== kept[i]);
       table.paged = Math.min(table.paged ?? 0, firstChanged - (firstChanged % PAGE_ROWS));
       table.rows = kept;
+      session.steps += STEPS_PER_MOVED_ROW * kept.length;
     }
     for (const row of added) table.rows.push(row);
     session.hasWritten = true;
@@ -76,6 +78,7 @@ export function allTables(session: Session): Table[] {
 
 export function rowsOf(session: Session, table: Table): readonly Row[] {
   const draft = changesOf(session).drafts.get(table.id);
+  if (draft) spend(session, table.rows.length + draft.added.length);
   return draft ? [...without(table.rows, draft.removed), ...draft.added] : table.rows;
 }
 

@@ -3,7 +3,7 @@
  * keeps its case, and so that PostgreSQL's own syntax, such as `ILIKE`, stays an error.
  */
 import { quote } from '../data.ts';
-import { NotSimulated } from '../errors.ts';
+import { mysqlSyntaxError, NotSimulated } from '../errors.ts';
 import { mysqlString, TOKENS } from './script.ts';
 
 /** What a statement says beyond PostgreSQL's syntax tree. */
@@ -31,6 +31,8 @@ const KEYWORDS = new Set(
 /** A statement that does not parse is the user's error, unless it has some of MySQL's syntax that is not rewritten. */
 const FURTHER_SYNTAX =
   /\b(REGEXP|RLIKE|SOUNDS|XOR|DIV|AGAINST|STRAIGHT_JOIN|SQL_\w+|\w+_PRIORITY|DELAYED|QUICK|(USE|FORCE|IGNORE) (INDEX|KEY)|ROLLUP|OUTFILE|BINARY|COLLATE|CONVERT|INTERVAL|SEPARATOR|WINDOW|ROWS|RANGE|LATERAL|MEMBER|LEADING|TRAILING|BOTH|POSITION|SUBSTRING|GENERATED|VIRTUAL|STORED|SPATIAL|PARTITION|TEMPORARY|VARYING|SIGNED|INVISIBLE|NOWAIT|SHARE|CHECKSUM|_\w+|0x\w+|[bxn](?='))\b|[@!~]|^(?!SELECT|INSERT|UPDATE|DELETE FROM|CREATE TABLE)|^(UPDATE|DELETE)\b.*\b(JOIN|ORDER)\b|^UPDATE [^=]*,|^CREATE TABLE [^(]*\b(LIKE|SELECT)\b/i;
+
+const MAX_LENGTH = 20_000;
 
 const NAME = '[\\w`]+';
 /** Text in which parentheses nest twice at most. */
@@ -63,9 +65,13 @@ const RULES = [
   rule('\\bFOR UPDATE SKIP LOCKED$', 'FOR UPDATE §SKIP §LOCKED'),
   rule(`\\bINTERVAL (${NESTED}{1,80}?) (SECOND|MINUTE|HOUR|DAY|WEEK|MONTH|YEAR)\\b`, 'interval_of($1, §$2§)'),
   rule('\\b(TIMESTAMPDIFF) ?\\( ?(\\w+)', '$1(§$2§'),
-  rule(`\\bGROUP_CONCAT ?\\((${NESTED}+?)( ORDER BY ${NESTED}+?)? SEPARATOR ('\\d+') ?\\)`, 'string_agg_of($1, $3$2)'),
+  rule(
+    `\\bGROUP_CONCAT ?\\((${NESTED}{1,200}?)( ORDER BY ${NESTED}{1,200}?)? SEPARATOR ('\\d+') ?\\)`,
+    'string_agg_of($1, $3$2)',
+  ),
   rule('\\b(CURRENT_TIMESTAMP|CURRENT_DATE|CURRENT_USER) ?\\(\\)', '$1'),
   rule('\\b(AS (?:UN)?SIGNED) INT(EGER)?\\b', '$1'),
+  rule("\\bAS '(\\d+)'", 'AS `$1`'),
   rule(' FROM DUAL\\b', ''),
   rule('\\|\\|', ' OR '),
   rule('&&', ' AND '),
@@ -100,7 +106,13 @@ function rewriteInsert(statement: string, extras: MysqlExtras, isMariaDb: boolea
   return isMariaDb ? text.replace(/\bRETURNING\b/i, '§RETURNING') : text;
 }
 
-function rewriteDefinition(statement: string, extras: MysqlExtras): string {
+/** Finds a column whose name is reserved, but not in PostgreSQL. MariaDB allows those of the first group. */
+const RESERVED_COLUMN =
+  /[(,] ?((?:(RANK|GROUPS|SYSTEM|FUNCTION)|KEYS?|INDEX|CHANGE|CONDITION|INTERVAL|LOAD|LOCK|MATCH|OPTION|RANGE|READ|RELEASE|ROWS|SHOW|USAGE|WRITE) (?:(?:VAR)?CHAR|\w*INT(?:EGER)?|\w*TEXT|BOOL(?:EAN)?|DECIMAL|DOUBLE|FLOAT)\b.*)/i;
+
+function rewriteDefinition(statement: string, extras: MysqlExtras, isMariaDb: boolean): string {
+  const [, reserved, onlyInMysql] = RESERVED_COLUMN.exec(statement) ?? [];
+  if (reserved && !(isMariaDb && onlyInMysql)) throw mysqlSyntaxError(reserved.split(/['`]/)[0]!, isMariaDb);
   const options =
     /^CREATE TABLE .*\)( ?(?:ENGINE|DEFAULT|CHAR|COLLATE|AUTO_|COMMENT|ROW_)[^()]*)$/i.exec(statement)?.[1] ?? '';
   if (/_(bin|cs)\b/i.test(options)) throw new NotSimulated('a collation that minds case');
@@ -122,10 +134,17 @@ export function fromMysql(
   // Strings and quoted names become numbers in their quotes, so that no rule looks into them.
   const quoted: string[] = [];
   let text = statement.replace(TOKENS.mysql, (token) => {
-    if (!/^['"`]./s.test(token)) return /^\s/.test(token) ? ' ' : token;
+    if (/^['"`]/.test(token) && (token.length === 1 || token.at(-1) !== token[0]))
+      throw mysqlSyntaxError(token, isMariaDb);
+    if (!/^['"`]/.test(token)) return /^\s/.test(token) ? ' ' : token;
     const mark = token[0] === '`' ? '`' : "'";
     return `${mark}${quoted.push(token) - 1}${mark}`;
   });
+  // The rules may take quadratic time, except on plain rows.
+  if (
+    (/^INSERT/i.test(text) ? text.replace(/\((?:[\d', .-]|NULL|TRUE|FALSE)*\)[, ]*/gi, '') : text).length > MAX_LENGTH
+  )
+    throw new NotSimulated('a statement of this size');
   const extras: MysqlExtras = {};
   const wanted = /^SELECT (?:DISTINCT )?(.*)$/i.exec(text)?.[1];
   const title = new RegExp(`^${NESTED}*?(?= (?:FROM|UNION|LIMIT|WHERE)\\b|$)`, 'i');
@@ -136,7 +155,7 @@ export function fromMysql(
         .replace(/^'([^']*)'$/, '$1'),
     );
   if (/^(INSERT|REPLACE)\b/i.test(text)) text = rewriteInsert(text, extras, isMariaDb);
-  else if (/^(CREATE|ALTER|DROP)\b/i.test(text)) text = rewriteDefinition(text, extras);
+  else if (/^(CREATE|ALTER|DROP)\b/i.test(text)) text = rewriteDefinition(text, extras, isMariaDb);
   else if (/^(UPDATE|DELETE)\b/i.test(text) && !/\bORDER BY\b/i.test(text))
     text = text.replace(/ LIMIT (\d+)$/i, (_, limit: string) => {
       extras.limit = Number(limit);

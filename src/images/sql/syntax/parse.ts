@@ -1,7 +1,7 @@
 /** Turns a statement of either dialect into PostgreSQL's syntax tree, and helps to read that. */
 import type { Node } from '@pgsql/types';
 import { memoized } from '../../../lib/memoized.ts';
-import { NotSimulated, SqlError } from '../errors.ts';
+import { mysqlSyntaxError, NotSimulated, SqlError } from '../errors.ts';
 import { isMysql, type Session } from '../session.ts';
 import { parsePostgres } from '../wasm/postgres-parser.ts';
 import { fromMysql, type MysqlExtras } from './mysql.ts';
@@ -13,12 +13,6 @@ export interface Statement extends MysqlExtras {
 /** The words that a statement of MySQL can start with. */
 const MYSQL_VERB =
   /^(\\|\(|(alter|analyze|begin|call|change|check\w*|commit|create|deallocate|delete|delimiter|desc|describe|do|drop|execute|exit|explain|flush|grant|handler|help|import|insert|install|kill|load|lock|optimize|prepare|purge|quit|release|rename|repair|replace|reset|revoke|rollback|savepoint|select|set|show|shutdown|source|start|status|stop|table|truncate|uninstall|unlock|update|use|values|with|xa)\b)/i;
-
-export function mysqlSyntaxError(near: string, isMariaDb: boolean): SqlError {
-  const server = isMariaDb ? 'MariaDB' : 'MySQL';
-  const mysql = `1064 (42000): You have an error in your SQL syntax; check the manual that corresponds to your ${server} server version for the right syntax to use near '${near.slice(0, 80)}' at line 1`;
-  return new SqlError('42601', `syntax error at or near "${near.split(/\s/)[0]}"`, mysql);
-}
 
 function parseMysql(statement: string, isMariaDb: boolean): Statement {
   if (!MYSQL_VERB.test(statement)) throw mysqlSyntaxError(statement, isMariaDb);

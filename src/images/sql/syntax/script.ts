@@ -1,13 +1,35 @@
 /** Splits a script into statements, as the command-line clients do. */
 import { type Dialect, quote } from '../data.ts';
 
+/** Text that is never closed runs to the end, so that no search for its end is repeated. */
+const upTo = (closing: string): string => `(?:${closing}|(?![^]))`;
+const escaped = (mark: string): string => String.raw`${mark}(?:[^${mark}\\]+|\\[^]?|${mark}${mark})*${upTo(mark)}`;
+const enclosed = (opening: string, closing: string): string => `${opening}[^]*?${upTo(closing)}`;
+
+const tokens = (...kinds: string[]): RegExp =>
+  new RegExp([...kinds, enclosed('/\\*', '\\*/'), String.raw`\w+|\s+|.`].join('|'), 'gim');
+
 /** Quoted text, comments, and the client's commands, which end with their line or their own terminator. */
 export const TOKENS: Readonly<Record<Dialect, RegExp>> = {
-  postgres:
-    /\bE'(?:[^'\\]|\\[\s\S]|'')*'|'[^']*'|"[^"]*"|\$([a-z_]\w*|)\$[\s\S]*?\$\1\$|--.*|\/\*[\s\S]*?\*\/|\bCOPY [^;]* FROM stdin;[\s\S]*?^\\\.|\\.*|\w+|\s+|./gim,
-  mysql:
-    /'(?:[^'\\]|\\[\s\S]|'')*'|"(?:[^"\\]|\\[\s\S]|"")*"|`[^`]*`|(?:--(?=\s)|#).*|\/\*[\s\S]*?\*\/|^DELIMITER [\s\S]*?^DELIMITER ;|\\G|\w+|\s+|./gim,
+  postgres: tokens(
+    String.raw`\bE${escaped("'")}`,
+    enclosed("'", "'"),
+    enclosed('"', '"'),
+    enclosed(String.raw`\$([a-z_]\w*|)\$`, String.raw`\$\1\$`),
+    enclosed(String.raw`\bCOPY [^;]{1,2000} FROM stdin;`, String.raw`^\\\.`),
+    String.raw`--.*|\\.*`,
+  ),
+  mysql: tokens(
+    escaped("'"),
+    escaped('"'),
+    enclosed('`', '`'),
+    enclosed('^DELIMITER ', '^DELIMITER ;'),
+    String.raw`(?:--(?=\s)|#).*|\\G`,
+  ),
 };
+
+/** A dump of MySQL turns the check of foreign keys off and on again, in comments that only MySQL reads. */
+const KEY_CHECKS = /^\/\*!.{0,80}\bFOREIGN_KEY_CHECKS=(0|@)/;
 
 /** Returns the statements, with a space for each comment. */
 export function statementsOf(text: string, dialect: Dialect): string[] {
@@ -19,10 +41,12 @@ export function statementsOf(text: string, dialect: Dialect): string[] {
   };
   for (const [token] of text.matchAll(TOKENS[dialect])) {
     if (token === ';' || token === '\\G') end();
+    else if (dialect === 'mysql' && KEY_CHECKS.test(token))
+      current += `SET FOREIGN_KEY_CHECKS=${Number(!token.includes('=0'))}`;
     else if (/^(--|\/\*)/.test(token) || (dialect === 'mysql' && token[0] === '#')) current += ' ';
     else if (/^(\\|COPY |DELIMITER )/i.test(token)) {
       end();
-      statements.push(token.replace(/;?\s*$/, ''));
+      statements.push(token.trimEnd().replace(/;$/, ''));
     } else current += token;
   }
   end();

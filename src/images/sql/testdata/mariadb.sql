@@ -60,7 +60,25 @@ ALTER TABLE hits ADD COLUMN seen TINYINT(1) NOT NULL DEFAULT 0
 ROLLBACK
 SELECT * FROM hits
 INSERT INTO hits (page) VALUES ('e') RETURNING page, count
+SELECT 'open
+/*!40014 SET @OLD_FOREIGN_KEY_CHECKS=@@FOREIGN_KEY_CHECKS, FOREIGN_KEY_CHECKS=0 */
+CREATE TABLE early (a INT, FOREIGN KEY (a) REFERENCES late (id))
+INSERT INTO orders (id, user) VALUES (50, 99)
+/*!40014 SET FOREIGN_KEY_CHECKS=@OLD_FOREIGN_KEY_CHECKS */
+INSERT INTO orders (user) VALUES (99)
 TRUNCATE TABLE orders
 INSERT INTO orders () VALUES ()
 DROP TABLE nothing
 DROP TABLE IF EXISTS orders, users
+CREATE TABLE IF NOT EXISTS todos ( id INT NOT NULL PRIMARY KEY AUTO_INCREMENT, title VARCHAR(255) NOT NULL UNIQUE, `order` INT DEFAULT NULL, price DECIMAL(10, 2), value DOUBLE, timestamp TIMESTAMP NULL DEFAULT NULL, created_at DATETIME(3) DEFAULT CURRENT_TIMESTAMP(3), seen DATETIME DEFAULT NOW(), INDEX by_title (title) ) CHARACTER SET utf8mb4 COLLATE utf8mb4_unicode_ci
+INSERT INTO todos (title, `order`, price, value) VALUES ('a', 1, 1.5, 0.25), ('b', 1, '2', 1e-7)
+SELECT title, `order`, price, ROUND(price * 2, 1) AS twice, timestamp FROM todos WHERE created_at >= DATE_SUB(NOW(), INTERVAL 1 HOUR) ORDER BY `order` DESC, id LIMIT 5 OFFSET 0
+SELECT COUNT(*) AS count, COALESCE(SUM(price), 0) total, COUNT(DISTINCT `order`) AS n FROM todos WHERE title IN ('A', 'b') AND price BETWEEN 1 AND '3'
+UPDATE todos SET price = COALESCE(NULL, price), title = COALESCE('z', title), value = NOT value WHERE id = '2'
+INSERT INTO todos (title) SELECT 'seed' FROM DUAL WHERE NOT EXISTS (SELECT 1 FROM todos WHERE title = 'seed')
+SELECT CASE WHEN price > 1.5 THEN 'dear' ELSE 'cheap' END AS kind, COUNT(*) AS n FROM todos GROUP BY kind ORDER BY kind
+SELECT t.* FROM (SELECT id, title FROM todos) AS t WHERE t.title LIKE CONCAT('%', 'E', '%')
+SELECT table_name AS name FROM information_schema.tables WHERE table_schema = DATABASE() ORDER BY 1
+SELECT 1 AS ok, 1 + 1 AS solution, "a" AS 'the name'
+CREATE TABLE t (key VARCHAR(5))
+CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT)

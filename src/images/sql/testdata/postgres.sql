@@ -71,6 +71,8 @@ SELECT id, (SELECT count(*) FROM orders WHERE user_id = users.id), EXISTS (SELEC
 SELECT id FROM users WHERE id IN (SELECT user_id FROM orders)
 SELECT (SELECT id FROM users)
 SELECT 7 / 2, 7 / 2.0, 10.00 / 3, -7 % 3, 0.1 + 0.2, 1.50 * 2, 2 / 2.0, 1.5::float8 * 2, round(2.5), 3.7::int, - age FROM users WHERE id = 1
+SELECT 'open
+SELECT E'a\'b', $x$ ; $x$ /* ; */, 'a;''b'
 SELECT 1 / 0
 SELECT 2147483647 + 1
 SELECT round(1.5::float8, 1)
@@ -147,3 +149,17 @@ INSERT INTO users (email) VALUES ('next')
 SELECT setval('users_id_seq', (SELECT max(id) FROM users))
 DROP TABLE IF EXISTS orders, users, nothing
 DROP TABLE users
+CREATE TABLE todos (id UUID PRIMARY KEY DEFAULT gen_random_uuid(), title VARCHAR(255) NOT NULL CHECK (length(trim(title)) > 0), done BOOLEAN NOT NULL DEFAULT FALSE, rank INT, status TEXT DEFAULT 'new' CHECK (status IN ('new', 'old')), created_at TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP, due TIMESTAMPTZ DEFAULT NOW() + INTERVAL '1 day', price DOUBLE PRECISION)
+INSERT INTO todos (title, rank, price) VALUES ('a', 1, 0.5), ('b', 1, 2), ('c', 2, NULL)
+INSERT INTO todos (title) VALUES (' ')
+INSERT INTO todos (title, status) VALUES ('x', 'odd')
+SELECT count(*) FILTER (WHERE done) AS done, count(DISTINCT rank), avg(price), round(avg(price)::numeric, 2), round(100.0 * count(price) / count(*), 1) FROM todos
+SELECT title FROM todos WHERE created_at > now() - interval '5 minutes' AND due::date >= current_date AND done = $1 ORDER BY created_at DESC, title -- ["false"]
+SELECT title FROM todos WHERE ($1 = '' OR title = $1) AND created_at > now() - ($2 || ' days')::interval -- ["", "3"]
+SELECT title FROM todos WHERE created_at > now() - $1 * interval '1 second' AND rank = ANY($2::int[]) -- ["30", "{2}"]
+SELECT table_name FROM information_schema.tables WHERE table_schema = 'public' ORDER BY 1
+SELECT to_regclass('public.todos') IS NOT NULL AS there, to_regclass('nope') AS missing
+SELECT $1::text AS name, $2::int + 1 AS next, now()::text IS NULL, 1 AS ok -- ["a", "1"]
+UPDATE todos SET done = true WHERE id = (SELECT id FROM todos WHERE NOT done ORDER BY title LIMIT 1 FOR UPDATE SKIP LOCKED) RETURNING title
+SELECT pg_advisory_xact_lock(1)
+SELECT 1 FROM pg_database WHERE datname = $1 -- ["app"]

@@ -2,9 +2,9 @@
 import type { TypeName } from '@pgsql/types';
 import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Kind, Type } from '../data.ts';
-import { NotSimulated, SqlError } from '../errors.ts';
+import { mysqlSyntaxError, NotSimulated, SqlError } from '../errors.ts';
 import { isMysql, type Session } from '../session.ts';
-import { all, mysqlSyntaxError, namesOf } from '../syntax/parse.ts';
+import { all, namesOf } from '../syntax/parse.ts';
 
 const plain = (kind: Kind, title: string = kind): Type => ({ kind, title });
 const integer = (title: string, bits: number): Type => ({ kind: 'int', title, bits });

@@ -21,10 +21,13 @@ type Query = string | { text: string; values?: unknown; rowMode?: string; submit
 type Answer = Result | Result[];
 
 class DatabaseError extends Error {
+  static {
+    DatabaseError.prototype.name = 'error';
+  }
+
   constructor({ message, severity, code, detail, position, table, column, constraint }: Failure) {
     super(message);
     Object.assign(this, {
-      name: 'error',
       severity,
       code,
       detail,
