@@ -1,6 +1,6 @@
 /** Decides whether a command runs the user's JavaScript, or else why a stand-in has to play it. */
 import type { Image } from '../../engine/runtime/container.ts';
-import { ContainerFiles, NO_MOUNTS, parentOf } from '../../engine/runtime/container-files.ts';
+import { parentOf } from '../../engine/runtime/container-files.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { StandInReason } from '../../protocol/stand-in-reason.ts';
 import { baseName } from '../catalogue/image-tools.ts';
@@ -42,23 +42,6 @@ export function planOf(place: Place, argv: readonly string[]): Plan | StandInRea
 export function whyStandIn(place: Place, argv: readonly string[]): StandInReason | null {
   const plan = planOf(place, argv);
   return 'is' in plan ? plan : null;
-}
-
-/** Judges an image by its own command. Behind a shell or a script, that is the last line which starts Node.js. */
-export function standInReasonOf(image: Image): StandInReason | null {
-  const config = { env: [...(image.env ?? [])], mounts: [], workingDir: image.workingDir ?? '' };
-  const files = new ContainerFiles({ config, files: { ...image.files }, createdAt: 0 }, NO_MOUNTS, 0, () => ({}));
-  const argv = [...image.entrypoint, ...image.command];
-  const start = argv.findIndex((word) => /^(node|npm|yarn)$/.test(baseName(word)));
-  if (start >= 0) return whyStandIn({ image, files, config }, argv.slice(start));
-  const scripts = argv.map((word) => files.read(word) ?? files.read(`/usr/local/bin/${word}`) ?? word).join('\n');
-  const line = scripts
-    .replace(/^\s*#.*/gm, '')
-    .match(/(?<![\w./-])(node|npm|yarn) [^\n;&|<>]*/g)
-    ?.at(-1);
-  const words =
-    line && !argv.some((word) => /\.[cm]?js$/.test(word) && !word.includes(' ')) ? line.match(/[^\s'"]+/g)! : null;
-  return whyStandIn({ image, files, config }, words ?? (image.command.length > 0 ? image.command : image.entrypoint));
 }
 
 function hasNode(image: Image | null): boolean {
