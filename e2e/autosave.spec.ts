@@ -245,7 +245,9 @@ test('saved work with another outcome opens with its files, and says what differ
   const { page } = swarm;
   await swarm.open('./');
   await swarm.run('node1', 'echo remember > note.txt');
-  const saved = JSON.parse(await page.evaluate(async () => (await window.swarmscope.share()).file));
+  const saved = JSON.parse(
+    await page.evaluate(async () => (await window.swarmscope.share({ include: ['note.txt'] })).file),
+  );
   saved.hash = 'another engine';
   const open = async () => {
     await openFile(page, { name: 'saved.json', text: JSON.stringify(saved) });

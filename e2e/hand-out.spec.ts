@@ -97,15 +97,14 @@ test('a long lesson says what its link is too long for @long', async ({ swarm, p
   await expect(button(share, 'Save as a web page')).toBeVisible();
 });
 
-test('a password is replaced, unless the teacher keeps it @long', async ({ swarm, page, browser }) => {
+test('a password of the author is listed, and leaves as written @long', async ({ swarm, page, browser }) => {
   await handOut(swarm, 'Share with the class', LESSON.replace('--replicas 2', '-e DB_PASSWORD=Zq8vLk2x --replicas 2'));
   const shownTo = async (): Promise<Locator> => {
     const other = await student(browser);
     await other.openRunning(await page.getByLabel('Link to this lesson').inputValue());
     return other.page.getByRole('region', { name: 'Lesson' });
   };
-  await expect(await shownTo()).toContainText('DB_PASSWORD=placeholder1');
-  await page.getByLabel('Replace private values with placeholders').uncheck();
+  await expect(page.getByRole('region', { name: /with these values/ })).toContainText('Variable DB_PASSWORDZq8vLk2x');
   await expect(await shownTo()).toContainText('DB_PASSWORD=Zq8vLk2x');
 });
 

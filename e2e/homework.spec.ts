@@ -361,13 +361,16 @@ test('a node that is off can be started in a challenge that offers no faults @lo
   await expect(homework.lesson.region).toContainText('This exercise has earned 3 of 3 points.');
 });
 
-test('agreeing to hand in a private value completes the exercise while time is paused @long', async ({ swarm }) => {
+test('Hand in shows the private values that the points need, ticked @long', async ({ swarm }) => {
   const own = lessonFile('title: Scaling', challenge('{ service: app, running: 1 }'));
   const { lesson } = await begin(swarm, assignmentFile({ own }), 'Scaling');
   await swarm.timeBar.getByRole('button', { name: /^Pause/ }).click();
   const script = 'echo $MODE | grep -q ^V && sleep 9999';
   await swarm.run('node1', `docker service create -d --name app -e MODE=Vq7needed alpine sh -c '${script}'`);
   await swarm.advance(20);
-  await lesson.button('Put them in my result').click();
-  await expect(lesson.button('Finish')).toBeEnabled();
+  await lesson.button('Finish').click();
+  const handIn = swarm.page.getByRole('button', { name: 'Hand in' });
+  await handIn.click();
+  await expect(swarm.page.getByRole('checkbox', { name: 'Variable MODE' })).toBeChecked();
+  await Promise.all([swarm.page.waitForEvent('download'), handIn.click()]);
 });

@@ -174,6 +174,10 @@ test('the edits survive a reload, the words are masked, and the exercise has hin
   const flags = '--name cache --ulimit nofile=1024';
   await type(swarm, 'node1', `docker service create -d ${flags} redis:7 redis-server --requirepass Herbst2026qZ`, 20);
   await keep.open();
+  await expect(keep.screen).toContainText('The lesson fails with placeholders.', { timeout: 60_000 });
+  await expect(button(keep.screen, 'Share with the class')).toBeDisabled();
+  await button(keep.screen, 'Include the needed values').click();
+  await keep.expectSameEnd();
   await keep.screen.getByLabel('Lesson title').fill('Week 7');
   await button(keep.chapter, 'Make it an exercise').click();
   await keep.chapter.getByLabel('Your own words').fill('The password is Herbst2026qZ.');
@@ -188,8 +192,8 @@ test('the edits survive a reload, the words are masked, and the exercise has hin
   await expect(keep.chapter.getByLabel('Your own words')).toHaveValue('The password is Herbst2026qZ.');
   await expect(keep.chapter).toContainText('Not checked: --ulimit');
   const student = await openAsStudent(browser, await keep.share('Week 7'));
-  await expect(student.region).toContainText('The password is placeholder1.');
-  await expect(student.region).toContainText('cache runs the command redis-server --requirepass placeholder1');
+  await expect(student.region).toContainText(/The password is placeholder\d\./);
+  await expect(student.region).toContainText(/cache runs the command redis-server \S+ placeholder\d/);
   await type(student.swarm, 'node1', 'docker run -d --name cache redis:7', 20);
   await expect(student.region).toContainText('This exercise asks for a service');
   await student.region.getByRole('button', { name: /^Hint/ }).click();

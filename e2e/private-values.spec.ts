@@ -26,10 +26,33 @@ test('a typed password leaves in a file only if the user says so', async ({ swar
   expect(await saved(page, 'Download as a file')).toContain(PASSWORD);
 });
 
+test('Share lists the needed values first, includes them with one press, and remembers that @long', async ({
+  swarm,
+  page,
+}) => {
+  await swarm.open();
+  await swarm.run('node1', `docker service create -d --name job -e TOKEN=${PASSWORD} alpine sh -c 'sleep 7777'`);
+  await swarm.advance(10);
+  const share = page.getByRole('button', { name: 'Share this moment' });
+  await share.click();
+  const needed = page.getByRole('region', { name: 'Needed values' });
+  await expect(needed).toContainText('sleep 7777');
+  await expect(page.getByRole('dialog')).not.toContainText(PASSWORD);
+  expect(await saved(page, 'Download as a file')).not.toContain('sleep 7777');
+  await needed.getByRole('button', { name: 'Include the needed values' }).click();
+  await page.getByText('Files and other values: 0 of 1 included').click();
+  await expect(page.getByRole('dialog')).toContainText(PASSWORD);
+  await page.keyboard.press('Escape');
+  await share.click();
+  await expect(needed.getByRole('checkbox', { name: 'Argument of job' })).toBeChecked();
+  const file = await saved(page, 'Download as a file');
+  expect([file.includes('sleep 7777'), file.includes(PASSWORD)]).toEqual([true, false]);
+});
+
 test('a picture and a video have a placeholder where the caption quotes a password @long', async ({ swarm, page }) => {
   test.slow();
   await swarm.open();
-  const crashing = `-e TOKEN=${PASSWORD} alpine sh -c 'echo error: bad login $TOKEN; exit 1'`;
+  const crashing = `-e TOKEN=${PASSWORD} alpine sh -c 'echo error: bad $TOKEN; exit 1'`;
   await swarm.run('node1', `docker service create -d --name app --restart-delay 100ms ${crashing}`);
   await swarm.advance(6);
   await expect(page.locator('[data-caption]')).toContainText(PASSWORD);
@@ -38,7 +61,7 @@ test('a picture and a video have a placeholder where the caption quotes a passwo
     const found: string[] = [];
     const { decode } = HTMLImageElement.prototype;
     HTMLImageElement.prototype.decode = function () {
-      found.push(...(this.src.match(/(?<=bad%20login%20)\w+/g) ?? []));
+      found.push(...(this.src.match(/(?<=bad%20)\w+/g) ?? []));
       return decode.call(this);
     };
     return found;
@@ -46,8 +69,8 @@ test('a picture and a video have a placeholder where the caption quotes a passwo
   const drawn = (): Promise<string[]> => quotes.evaluate((found) => [...new Set(found.splice(0))]);
   await page.getByRole('button', { name: 'Share this moment' }).click();
   await saved(page, 'Save a picture');
-  expect(await drawn()).toEqual(['placeholder1']);
+  expect(await drawn()).toEqual([expect.stringMatching(/^placeholder\d$/)]);
   await page.getByRole('button', { name: 'Save a video' }).click();
   await saved(page, 'Last 30 seconds');
-  expect(await drawn()).toEqual(['placeholder1']);
+  expect(await drawn()).toEqual([expect.stringMatching(/^placeholder\d$/)]);
 });

@@ -135,8 +135,9 @@ test('the private values of a folder leave the page only on request @long', asyn
   for (const service of ['web', 'api', 'db']) await deployed(swarm, `shop_${service}`, 1);
 
   await page.getByRole('button', { name: 'Share this moment' }).click();
-  await expect(page.getByRole('dialog')).toContainText(/Variables, replaced.*DB_PASSWORD/);
-  await expect(page.getByRole('dialog')).toContainText(/In the link.*stack\.yml.*Not in the link.*settings\.ini/);
+  await expect(page.getByRole('region', { name: 'Needed values' })).toContainText('File conf/default.conf');
+  await page.getByText('Files and other values').click();
+  await expect(page.getByRole('dialog')).toContainText(/File settings\.ini.*Variable DB_PASSWORD/s);
   await page.getByText('Other formats').click();
   for (const name of ['Download as a file', 'Events as JSON', 'Script for real Docker hosts', 'Terminal as asciicast'])
     expect(await download(name), name).not.toMatch(/PRIVATE(?! KEY)|UNUSED/);

@@ -70,7 +70,7 @@ import type {
   TimeState,
 } from './worker-messages.ts';
 
-const keptValues = v.optional(v.union([flag, v.literal('needed')]));
+const keptValues = v.optional(v.union([flag, v.literal('needed'), v.array(v.string())]));
 
 /** It names no type of valibot, which programs that use the library's types do not have. */
 interface Call<Fields, Answer = void> {
@@ -341,9 +341,14 @@ export const CALLS = {
     /** With it, the masked recording is graded before it is returned. */
     challenge: v.optional(v.unknown()),
     published: v.optional(v.unknown()),
-    /** The private values that may leave. If the grade needs others, all are named and nothing is recorded. */
-    keptNames: v.optional(texts),
-  }).answers<{ recording: ChallengeRecording | null; needed?: string[] }>(),
+  }).answers<{ recording: ChallengeRecording | null }>(),
+  /** Lists the private values that a recording holds for its grade, and replaces those with the `withheld` ids. */
+  'review-recording': call({
+    link: text,
+    challenge: anyObject,
+    published: v.optional(v.unknown()),
+    withheld: texts,
+  }).answers<{ link: string; contents: SharedItem[] }>(),
   /**
    * Replays a recording against a challenge. The running cluster does not change. A text is the reason why it cannot be
    * replayed.
@@ -426,10 +431,14 @@ export const CALLS = {
     contents?: SharedItem[];
     needed?: string[];
   }>(),
+  /** Lists the values in the commands and files of a lesson or sheet, which leaves as it is written. */
+  'list-values': call({ value: v.nonOptional(v.unknown()) }).answers<{ contents: SharedItem[] }>(),
   /** Takes the cluster's private values out of the texts of a JSON value. */
   mask: call({
     value: v.nonOptional(v.unknown()),
     as: v.picklist(MASKED_AS),
+    /** The ids of the values that the user lets leave. */
+    included: v.optional(texts),
     published: v.optional(v.unknown()),
   }).answers<{ value: unknown }>(),
   /**

@@ -48,11 +48,19 @@ export interface LeftOut {
   texts: Readonly<Record<string, string>>;
 }
 
-/** A part of a cluster, and what becomes of it when it is shared. A `setting` is a label, option or command. */
+/** A private value, and what becomes of it when it is shared. A `setting` is a label, an option or any other field. */
 export interface SharedItem {
-  kind: 'variable' | 'secret' | 'file' | 'setting';
+  kind: 'variable' | 'secret' | 'file' | 'argument' | 'check' | 'image' | 'line' | 'setting';
+  /** That of the variable, secret, file or setting, or of the service whose argument or health check it is. */
   name: string;
-  is: 'kept' | 'partly-replaced' | 'replaced' | 'left-out';
+  is: 'kept' | 'replaced';
+  /** It changes with the text. */
+  id: string;
+  text: string;
+  /** The cluster behaves differently without it. */
+  isNeeded: boolean;
+  /** What stands in for it. */
+  placeholder?: string;
 }
 
 /**
@@ -62,8 +70,8 @@ export interface SharedItem {
 export const MASKED_AS = ['report', 'export', 'terminal', 'recording', 'work'] as const;
 export type MaskedAs = (typeof MASKED_AS)[number];
 
-/** The private values that the user lets leave: all, none, or those without which the cluster behaves differently. */
-export type KeptValues = boolean | 'needed';
+/** The private values that the user lets leave: all, none, the needed ones, or those with these ids. */
+export type KeptValues = boolean | 'needed' | string[];
 
 /** The name of every scenario that copies a real swarm. */
 export const COPIED_SWARM = 'taken-home';

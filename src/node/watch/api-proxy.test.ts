@@ -65,7 +65,7 @@ describe('the API proxy', () => {
     const { body } = await createApiProxy({ daemon: testDaemon(), confirm: null }).request(
       asked('GET', '/services/web'),
     );
-    expect(body).toMatchObject({ Spec: { Env: [`DB_PASSWORD=${MASK}`, 'A=1'] } });
+    expect(body).toMatchObject({ Spec: { Env: [`DB_PASSWORD=${MASK}`, expect.stringMatching(/^A=•+/)] } });
   });
 
   it.each([

@@ -19,6 +19,8 @@ export interface WatchArguments extends Listening {
   allowWrite: boolean;
   /** The operator has asked for logs. See `sendsLogs`. */
   allowLogs?: boolean;
+  /** The variables, labels and options whose values are not masked. */
+  shownKeys?: readonly string[];
   /** The page's certificate. Without one, it is served over plain HTTP. */
   https?: KeyPair | undefined;
 }
@@ -44,6 +46,8 @@ export const USAGE = `usage: swarmscope watch [--docker ADDRESS]... [--tls FOLDE
   --host H        listen on this address instead of loopback; a token is then asked
   --token T       the token (SWARMSCOPE_TOKEN); made up and printed when missing
   --token-file F  reads the token from a file, such as a Docker secret (SWARMSCOPE_TOKEN_FILE)
+  --show KEY      shows the value of this variable, label or option; 'traefik.*' shows all that
+                  begin so; repeat it for several (SWARMSCOPE_SHOW, with commas)
   --https-cert F, --https-key F
                   serves the page over HTTPS, with this certificate and its key in PEM
                   (SWARMSCOPE_HTTPS_CERT_FILE, SWARMSCOPE_HTTPS_KEY_FILE)
@@ -59,7 +63,7 @@ In a checkout: npm run watch "--" [OPTION...]`;
 
 const OPTIONS_WITH_VALUE = [
   ...['docker', 'context', 'config', 'tls', 'tlscacert', 'tlscert', 'tlskey'],
-  ...['port', 'host', 'token', 'token-file', 'origin', 'base-path', 'https-cert', 'https-key'],
+  ...['port', 'host', 'token', 'token-file', 'origin', 'base-path', 'https-cert', 'https-key', 'show'],
 ];
 const SWITCHES = ['--allow-write', '--allow-logs', '--tlsverify'];
 
@@ -129,6 +133,7 @@ export function readArguments(
         isTokenGenerated,
         allowWrite,
         allowLogs,
+        shownKeys: (given.get('show')?.join(',') ?? env.SWARMSCOPE_SHOW ?? '').split(/[,\s]+/).filter(Boolean),
         https,
       },
     };

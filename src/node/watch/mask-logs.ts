@@ -3,8 +3,7 @@
  * message. Their text is predictable, so a mask in them would both break the client and spell out the password.
  */
 import { unescape as decode } from 'node:querystring';
-import { settingPlace } from '../../stacks/masking/json-places.ts';
-import type { Rewrite } from '../../stacks/masking/place.ts';
+import { type Rewrite, settingPlace } from '../../stacks/masking/place.ts';
 import { placeholderFor, valuesIn } from './mask-objects.ts';
 
 const TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d) /;
@@ -22,7 +21,7 @@ export function createLogMask(
     const stamp = (isSet(query.timestamps) && TIMESTAMP.exec(line)?.[0]) || '';
     const details = (isSet(query.details) && DETAILS.exec(line.slice(stamp.length))?.[0]) || '';
     const message = line.slice(stamp.length + details.length);
-    return stamp + (details && maskDetails(details, rewrite)) + rewrite(message, { kind: 'log' });
+    return stamp + (details && maskDetails(details, rewrite)) + rewrite(message, { kind: 'echo' });
   };
   return (text) => text.replace(/[^\n]+/g, maskLogLine);
 }
@@ -36,7 +35,7 @@ function maskDetails(details: string, rewrite: Rewrite): string {
     const name = pair.slice(0, pair.indexOf('='));
     if (ORIGIN.test(name)) return pair;
     const value = decode(pair.slice(name.length + 1).replaceAll('+', ' '));
-    const shown = rewrite(value, settingPlace(decode(name)));
+    const shown = rewrite(value, settingPlace('setting', decode(name)));
     return shown === value ? pair : `${name}=${encodeURIComponent(shown)}`;
   });
   return pairs.join(',');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mask, placeholderFor, unmask } from './mask-objects.ts';
+import { mask, placeholderFor, showKeys, unmask } from './mask-objects.ts';
 import { readService, readTask } from './swarm-rows.ts';
 
 const hidden = (value: string): string => placeholderFor(value, value);
@@ -9,26 +9,22 @@ const real = (json: unknown): unknown => marked(json, (value) => value);
 
 const spec = {
   Name: 'db',
-  Labels: { 'app.password': '«hunter2»', team: 'red', note: '«Vq7label»', 'com.docker.stack.image': 'a/b2c3d' },
+  Labels: { 'app.password': '«hunter2»', team: '«red»', 'com.docker.stack.image': 'a/b2c3d' },
   TaskTemplate: {
     ContainerSpec: {
       Image: 'postgres:15',
       Env: [
-        'POSTGRES_PASSWORD=«root»',
-        'POSTGRES_USER=me',
-        'URL=postgres://me:«hunter2»@db/x',
+        'POSTGRES_PASSWORD=«mypass»',
+        'HOST=db:5432',
+        'URL=«postgres://me:Vq7url@db/x»',
         'AWS_SECRET_ACCESS_KEY=«a=b»',
         'EMPTY_TOKEN=',
-        'ConnectionStrings__Default=Server=db;User Id=sa;Password=«Vq7dotnet»',
-        'SOURCE=me:«s3same»@(db:3306)/',
-        'JAVA_OPTS=-Dmail.pw=«abc» -Dmail.user=me',
       ],
-      Args: ['--password=«hunter2»', '--api-key', '«one two»', '--verbose', '--requirepass', '«x»'],
-      Healthcheck: { Test: ['CMD-SHELL', 'curl -f -u me:«pw» localhost'] },
-      Mounts: [
-        { Target: '/d', VolumeOptions: { DriverConfig: { Options: { o: 'username=me,password=«cifs»,vers=3.0' } } } },
-      ],
+      Args: ['«--api-key»', '«one two»', '«1»'],
+      Healthcheck: { Test: ['CMD-SHELL', '«curl -f -u me:pw localhost»'] },
+      Mounts: [{ Target: '/d', VolumeOptions: { DriverConfig: { Options: { o: '«username=me,password=cifs»' } } } }],
       Secrets: [{ SecretName: 'db_pw', SecretID: 'abc' }],
+      Future: { Name: '«otter»' },
     },
     LogDriver: { Name: 'splunk', Options: { 'splunk-token': '«176fcebf»' } },
     Placement: { Constraints: ['node.labels.zone==eu-west-1a'] },
@@ -38,14 +34,21 @@ const spec = {
 test.each([
   { Spec: spec, PreviousSpec: { Env: ['TOKEN=«older»'] }, UpdateStatus: { Message: 'bad «hunter2»' } },
   { JoinTokens: { Worker: '«SWMTKN-1-x»', Manager: '«SWMTKN-1-y»' } },
-  {
-    Spec: { Role: 'worker', Availability: 'active', Labels: { zone: 'eu-west-1a', token: '«abc»' } },
-    n: 3,
-    none: null,
-  },
-  { Action: 'exec_start: redis-cli -a «abc» ping', Actor: { Attributes: { name: 'db.1.a1b2c3', note: '«Vq7label»' } } },
-  { HttpProxy: 'http://me:«abc»@proxy:3128' },
+  { Spec: { Role: 'worker', Availability: 'active', Labels: { zone: 'eu-west-1a' } }, n: 3, none: null },
+  { Action: 'exec_start: «redis-cli -a abc ping»', Actor: { Attributes: { name: 'db.1.a1b2c3', note: '«Vq7label»' } } },
+  { HttpProxy: '«http://me:abc@proxy:3128»' },
+  { Spec: { ContainerSpec: { Image: '«panther77»:latest', Args: ['«mysql»'] } } },
 ])('masks object %#', (object) => {
+  expect(mask(real(object))).toEqual(marked(object, hidden));
+});
+
+test('shows the keys that the operator names, without the private values in them', ({ onTestFinished }) => {
+  showKeys(['URL', 'traefik.*']);
+  onTestFinished(() => showKeys([]));
+  const object = {
+    Env: ['URL=postgres://me:«abc»@db/«otter»', 'URL2=«otter»'],
+    Labels: { 'traefik.enable': 'true', traefik: '«yes»' },
+  };
   expect(mask(real(object))).toEqual(marked(object, hidden));
 });
 
@@ -58,11 +61,11 @@ test('the rows of a snapshot repeat no value', () => {
   const task = {
     ID: 't',
     Spec: spec.TaskTemplate,
-    Status: { State: 'failed', Err: 'mount: password=«cifs»: no «hunter2»' },
+    Status: { State: 'failed', Err: 'mount: password=«cifs»: no «176fcebf»' },
   };
   const rows = JSON.stringify([readTask(real(task), 0), readService(real({ ID: 's', Spec: spec }))]);
   expect(rows).toContain('mount: password=');
-  expect(rows).not.toMatch(/cifs|hunter2|Vq7/);
+  expect(rows).not.toMatch(/cifs|hunter2|176fcebf|Vq7/);
 });
 
 test('restores what is sent back', () => {
@@ -70,12 +73,12 @@ test('restores what is sent back', () => {
 });
 
 test('never puts one value in the place of another', () => {
-  const mount = (Target: string, password: string) => ({ Target, Options: { o: `password=«${password}»` } });
+  const mount = (Target: string, password: string) => ({ Target, Options: { o: `«password=${password}»` } });
   const before = {
-    Args: ['--password', '«one»', '--token', '«two»'],
+    Args: ['«--password»', '«one»', '«--token»', '«two»'],
     Mounts: [mount('/a', 'first'), mount('/b', 'second')],
   };
-  const after = { Args: ['--token', '«two»', '--password', '«one»'], Mounts: [mount('/b', 'second')] };
+  const after = { Args: ['«--token»', '«two»', '«--password»', '«one»'], Mounts: [mount('/b', 'second')] };
   expect(unmask(marked(after, hidden), real(before))).toEqual({ value: real(after) });
 });
 

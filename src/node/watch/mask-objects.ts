@@ -17,8 +17,18 @@ const KEY = randomBytes(32);
 export const placeholderFor: StandIn = (_, spelling) =>
   MASK + createHmac('sha256', KEY).update(spelling).digest('hex').slice(0, 8);
 
+let shownKeys: readonly string[] = [];
+
+/** The values of these variables, labels and options are not masked. A key that ends in `*` is a prefix. */
+export function showKeys(keys: readonly string[]): void {
+  shownKeys = keys;
+}
+
+const isShown = (key: string): boolean =>
+  shownKeys.some((shown) => (shown.endsWith('*') ? key.startsWith(shown.slice(0, -1)) : key === shown));
+
 export const valuesIn = (objects: unknown, names: Iterable<string> = []): PrivateValues =>
-  new PrivateValues(objects, { isReal: true, names });
+  new PrivateValues(objects, { isReal: true, names, isShown });
 
 /** Returns a masked copy of JSON. It may repeat the values of `beside`, and mention `names`. */
 export function mask(value: unknown, { names, beside }: { names?: Iterable<string>; beside?: unknown } = {}): unknown {

@@ -27,7 +27,7 @@ async function watchDaemon() {
   const lists: Record<string, { ID?: string; [field: string]: unknown }[]> = {
     nodes: [
       { ...node('m1', 'ready'), ManagerStatus: { Leader: true, Reachability: 'reachable' } },
-      node('w1', 'ready', { zone: 'east', 'api-token': 'hidden-1' }),
+      node('w1', 'ready', { zone: 'east' }),
     ],
     services: [
       {
@@ -94,7 +94,7 @@ describe('against a daemon on loopback', { timeout: 60_000 }, () => {
     const masked = expect.stringMatching(`^${MASK}[0-9a-f]+$`);
     const { nodes, services, networks } = (await watchDaemon()).snapshot();
     expect(networks).toMatchObject([{ id: 'front', name: 'shop_front' }]);
-    expect(nodes[1]).toMatchObject({ labels: { zone: 'east', 'api-token': masked }, engineLabels: { disk: 'ssd' } });
+    expect(nodes[1]).toMatchObject({ labels: { zone: 'east' }, engineLabels: { disk: 'ssd' } });
     expect(services[0]).toMatchObject({
       image: 'shop/web:v1',
       stack: 'shop',

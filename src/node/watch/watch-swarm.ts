@@ -8,6 +8,7 @@ import { sendsLogs, type WatchArguments } from './arguments.ts';
 import { type ClientOptions, connectDaemon } from './daemon-client.ts';
 import { Follower } from './follower.ts';
 import { ManagerPool } from './manager-pool.ts';
+import { showKeys } from './mask-objects.ts';
 import { SwarmState } from './swarm-state.ts';
 import type { WallClock } from './wall-clock.ts';
 import { WatchSession } from './watch-session.ts';
@@ -37,6 +38,7 @@ export async function watchSwarm(
     address,
     client: connectDaemon(endpoint, clientOptions),
   }));
+  showKeys(options.shownKeys ?? []);
   const pool = new ManagerPool(managers, wall);
   const daemon = pool.client;
   const swarm = new SwarmState(wall.now());

@@ -1,7 +1,8 @@
 /** Finds the lines of a stack file that a diff must not quote as context. */
 
 /** No pattern finds every credential in free text, so all of it counts as private. */
-const FREE_TEXT = /\b(environment|command|entrypoint|test|labels|args|driver_opts|options|x-[\w-]+)["']?\s*:/;
+const FREE_TEXT =
+  /\b(environment|command|entrypoint|test|labels|args|driver_opts|options|sysctls|annotations|content|x-[\w-]+)["']?\s*:/;
 
 /** Returns for each line whether it has a comment or free text. */
 export function privateLines(text: string): boolean[] {

@@ -2,225 +2,299 @@
 import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../lib/base64.ts';
 import { parseJson } from '../../lib/parse-json.ts';
 import { type Fields, fieldsOf } from '../../protocol/fields-of.ts';
-import { rewriteMisplaced } from './misplaced-password.ts';
-import type { Holder, Place, PlaceKind, Rewrite } from './place.ts';
+import { isRecord } from '../../protocol/is-record.ts';
+import * as known from './known-fields.ts';
+import { successfulLines } from './line-outcomes.ts';
+import { LOGIN, mapLogin, type Place, type Rewrite, settingPlace, splitSetting } from './place.ts';
 
-export interface Surroundings {
-  /** The place of a text for which no other is known. */
-  otherwise: 'name' | 'echo';
-  /** The place of a config's content. */
-  configs: 'file' | 'secret';
+export interface Reading {
+  /** The objects are those of a real swarm, where a config is as hidden as a secret. */
+  isReal?: boolean | undefined;
+  /** The JSON is a lesson or the like, so a field that is not classified holds its prose. */
+  isProse?: boolean;
+}
+
+interface Around {
   /** The path of the request. */
-  path?: string;
-  holder?: Holder | undefined;
+  path: string;
+  /** The service, container or other object that the text belongs to. */
+  owner: string;
+  /** The labels of a node are no values. */
+  isOfNode?: boolean;
 }
 
-const ARGUMENTS = /^(Command|Args|Entrypoint|Cmd|Test)$/;
-const SETTINGS = /^(Env|Labels|Options|DriverOpts|Sysctls|Annotations|Attributes|labels|engineLabels|buildargs)$/;
-/** Docker sets these itself, to names and ids. */
-const DOCKERS_OWN = /^com\.docker\./;
-const EVENT_ATTRIBUTE = /^(name|image|container|execID|driver|type)$|\.(old|new)$/;
-/** These hold syntax, or values of a well-known form such as `en_US.UTF-8`. */
-const SYNTAX = /^(traefik\.(?!.*\.custom\w+[Hh]eaders\.)|TRAEFIK_|(TZ|LANG|LANGUAGE|LC_ALL|PATH)$)|swarmscope/;
-const STANDARD_HEADER = /^(Accept[\w-]*|Content-\w+|User-Agent|Connection|Cache-Control)$/i;
-const KINDS: readonly (readonly [key: RegExp, kind: PlaceKind])[] = [
-  [/^(password|identitytoken|registrytoken|auth|SigningCAKey|Worker|Manager)$/i, 'secret'],
-  [/^(message|Message|Err|Error|Warnings?|word|title|answer)$/, 'output'],
-  [/^(commands?|stdin)$/, 'line'],
-  [/^(body|changes|comment)$/, 'text'],
-  [/^(Action|status)$/, 'syntax'],
-  [/^(filters|echoes)$/, 'echo'],
-];
-/** The simulated hosts are in this network, unless they copy real ones. */
-const SIMULATED_ADDRESS = /^(192\.168\.99\.|127\.|[a-z][\w-]*(:|$))/i;
-
-/** Returns the place of the value of a variable, label or option. */
-export function settingPlace(name: string, holder?: Holder): Place {
-  return { kind: DOCKERS_OWN.test(name) ? 'name' : SYNTAX.test(name) ? 'syntax' : 'value', name, holder };
-}
-
-/** A node's label is a value, unless it has the form of a zone or a class of hardware, such as `eu-west-1a`. */
-const kindOfNodeLabel = (text: string): PlaceKind =>
-  /^[a-z\d]+([._-][a-z\d]+)*$/.test(text.trim()) ? 'line' : 'value';
+const NAME: Place = { kind: 'name' };
+const IMAGE_IN_PATH = /(?<=^\/(?:distribution|images)\/).+(?=\/(?:json|push|tag|history)$)/;
+const HEALTH_FORMS = ['CMD', 'CMD-SHELL', 'NONE'];
 
 /** Returns a copy of a JSON value, with each text rewritten. */
-export function mapPlaces<Value>(value: Value, surroundings: Surroundings, rewrite: Rewrite): Value {
-  return new Walk(rewrite).any(value, '', {}, surroundings) as Value;
+export function mapPlaces<Value>(value: Value, rewrite: Rewrite, reading: Reading = {}): Value {
+  return new Walk(rewrite, reading).any(value, 'body', {}, { path: '', owner: '' }) as Value;
 }
+
+const mapValues = (fields: Fields, map: (part: unknown, key: string) => unknown): Fields =>
+  Object.fromEntries(Object.entries(fields).map(([key, part]) => [key, map(part, key)]));
 
 class Walk {
   readonly #rewrite: Rewrite;
+  readonly #reading: Reading;
+  readonly #successful = new Set<unknown>();
 
-  constructor(rewrite: Rewrite) {
+  constructor(rewrite: Rewrite, reading: Reading) {
     this.#rewrite = rewrite;
+    this.#reading = reading;
   }
 
-  any(value: unknown, key: string, parent: Fields, around: Surroundings): unknown {
-    const isSettings = SETTINGS.test(key) || (key === 'Config' && 'Type' in parent && !('Image' in fieldsOf(value)));
-    if (isSettings) return this.#settings(value, key, parent, around);
-    if (ARGUMENTS.test(key)) return this.#arguments(value, key, parent, around);
+  any(value: unknown, key: string, parent: Fields, around: Around): unknown {
+    if (value === null || (typeof value !== 'string' && typeof value !== 'object')) return value;
+    if (key === 'outcome') return this.#outcome(fieldsOf(value));
+    if (known.SEALED_FIELDS.has(key)) return this.#all(value, NAME);
+    if (known.ARGUMENTS.has(key)) return this.#arguments(value, key, around);
+    const isLogOptions = key === 'Config' && 'Type' in parent && !('Image' in fieldsOf(value));
+    if (known.VARIABLES.has(key) || known.SETTINGS.has(key) || key === 'engineLabels' || isLogOptions)
+      return around.isOfNode ? this.#all(value, NAME) : this.#settings(value, key);
     if (typeof value === 'string') return this.#text(value, key, parent, around);
-    if (Array.isArray(value)) return value.map((item) => this.any(item, key, parent, around));
-    if (typeof value !== 'object' || value === null) return value;
+    if (Array.isArray(value))
+      return key === 'inputs' ? this.#inputs(value, around) : value.map((item) => this.any(item, key, parent, around));
     const fields = value as Fields;
+    if (key === 'files' || key === 'paths') return this.#files(fields, around);
+    if (key === 'headers') return mapValues(fields, (part, name) => this.#header(name, part, around));
+    if (key === 'choices') return mapValues(fields, (part, id) => this.#assumed(id, part));
+    if (known.BY_NAME.has(key)) return mapValues(fields, (part) => this.any(part, 'entries', fields, around));
+    if (known.ECHOES.has(key)) return this.#all(value, { kind: 'echo' });
+    if (!known.PLAIN_FIELDS.has(key) && !this.#reading.isProse) return this.#all(value, unclassified(key));
     const inside = surroundingsOf(fields, key, around);
-    return this.#entries(fields, around, (part, name) => {
-      if (key === 'headers' && typeof part === 'string') return this.#header(name, part, inside);
-      if (key === 'choices' && typeof part === 'string') return this.#assumed(name, part);
-      if (key !== 'files' && key !== 'paths') return this.any(part, name, fields, inside);
-      // A file is `path: text` in a scenario, and `path: { text }` on a disk.
-      if (typeof part === 'string') return this.#file(name, part);
-      const { text } = fieldsOf(part);
-      return typeof text === 'string'
-        ? { ...fieldsOf(part), text: this.#file(name, text) }
-        : this.any(part, name, fields, inside);
-    });
+    const mapped = mapValues(fields, (part, name) => this.any(part, name, fields, inside));
+    return key === 'query' ? { ...mapped, ...this.#queriedImage(fields) } : mapped;
   }
 
-  #entries(fields: Fields, { otherwise }: Surroundings, map: (value: unknown, key: string) => unknown): Fields {
-    // A key with a dot or a slash was chosen by the user, such as a label's or a file's.
-    const keyOf = (key: string): string => (/[./_-]/.test(key) ? this.#rewrite(key, { kind: otherwise }) : key);
-    return Object.fromEntries(Object.entries(fields).map(([key, value]) => [keyOf(key), map(value, key)]));
+  /** A service's row in the summary has its image as the second word. */
+  #outcome(outcome: Fields): Fields {
+    if (!isRecord(outcome.summary)) return outcome;
+    const services = mapValues(fieldsOf(outcome.summary.services), (row) =>
+      String(row).replace(/(?<=^\S+ )\S+/, (image) => this.#rewrite(image, { kind: 'image' })),
+    );
+    return { ...outcome, summary: { ...outcome.summary, services } };
   }
 
-  #text(text: string, key: string, parent: Fields, around: Surroundings): string {
-    const { holder } = around;
-    if (key === 'Data') return this.#data(text, String(parent.Name ?? ''), around);
-    if (key === 'text' && typeof parent.path === 'string') return this.#file(parent.path, text);
-    if (key === 'text' && parent.kind !== 'input') return this.#json(text, around, 'output');
-    if (key === 'value' && typeof parent.id === 'string') return this.#assumed(parent.id, text);
-    if (key === 'stdin' && Array.isArray(parent.silentLines)) return this.#keys(text, parent.silentLines);
-    if (key === 'Constraints') return this.#constraint(text, around);
-    const misplaced = key === 'Image' ? rewriteMisplaced(text, parent, this.#rewrite) : null;
-    return misplaced ?? this.#rewrite(text, { kind: kindOf(key, parent) ?? around.otherwise, holder });
+  /** Gives one place to every text below a field. */
+  #all(value: unknown, place: Place): unknown {
+    if (typeof value === 'string') return this.#rewrite(value, place);
+    if (Array.isArray(value)) return value.map((item) => this.#all(item, place));
+    return isRecord(value) ? mapValues(value, (part) => this.#all(part, place)) : value;
+  }
+
+  #text(text: string, key: string, parent: Fields, around: Around): string {
+    if (key === 'Data') return this.#data(text, around);
+    if (key === 'text' && typeof parent.path === 'string' && (parent.kind ?? 'file') !== 'command')
+      return this.#file(parent.path, text);
+    // The output of `docker inspect` that was imported.
+    if (key === 'text' && !('kind' in parent)) return this.#json(text, around, unclassified('pasted text'));
+    if (key === 'value' && typeof parent.id === 'string') return this.#assumed(parent.id, text) as string;
+    if (key === 'path' && !('protocol' in parent))
+      text = text.replace(IMAGE_IN_PATH, (image) => this.#rewrite(image, { kind: 'image' }));
+    if (key === 'stdin') return this.#keys(text, parent);
+    if (key === 'message' && !this.#reading.isReal)
+      // Docker quotes the word that it refuses, which a request may never have held.
+      text = text.replace(/(?<=(?:^|\s)")[^"\n]+(?=")/g, (word) => this.#rewrite(word, { kind: 'quote' }));
+    if (key === 'Action' || (key === 'status' && 'Actor' in parent))
+      return text.replace(/(?<=: ).*/s, (command) => this.#rewrite(command, unclassified(key)));
+    return this.#rewrite(text, this.#placeOf(key, parent, around));
+  }
+
+  #placeOf(key: string, parent: Fields, { path, owner }: Around): Place {
+    if (known.SECRETS.has(key)) return path.startsWith('/swarm') ? secretNamed(key) : LOGIN;
+    if (known.ECHOES.has(key) || (key === 'name' && 'at' in parent)) return { kind: 'echo' };
+    if (known.OWN_NAMES.has(key) || (/^(name|address)$/.test(key) && ('address' in parent || 'image' in parent)))
+      return { kind: 'own-name' };
+    switch (key) {
+      case 'Image':
+      case 'image':
+      case 'from':
+        return { kind: 'image', isFollowed: [parent.Args ?? parent.Cmd ?? []].flat().length > 0 };
+      // The images that a scenario provides, and those that are built or tagged.
+      case 'images':
+      case 'standIns':
+      case 't':
+      case 'repo':
+        return { kind: 'own-name', key: 'image' };
+      case 'fromImage':
+      case 'tag':
+        return NAME;
+      case 'name':
+        if (path === '/containers/create') return { kind: 'own-name' };
+        return parent.kind === 'variable' ? { kind: 'echo' } : NAME;
+      // Docker may have taken a part of a value for the name of a variable.
+      case 'id':
+        return parent.kind === 'variable' ? { kind: 'echo' } : NAME;
+      case 'variables':
+      case 'names':
+        return { kind: 'echo' };
+      case 'word':
+        return { kind: 'quote' };
+      case 'command':
+        // A report has only the command's name.
+        if (parent.is !== undefined && parent.is !== 'typed') return NAME;
+        return {
+          kind: 'line',
+          isSuccessful: parent.kind === 'command' || this.#successful.has(parent),
+          isNote: parent.is === 'typed',
+        };
+      // A lesson's move and a sheet's correction are written to succeed.
+      case 'text':
+        return parent.kind === 'command' ? { kind: 'line', isSuccessful: true } : unclassified('input');
+      // What if has run these on copies.
+      case 'commands':
+      case 'setup':
+      case 'action':
+        return { kind: 'line', key: 'move', isSuccessful: true };
+      case 'value':
+        return 'setting' in parent || 'kind' in parent ? { kind: 'echo' } : unclassified(key);
+      case 'path':
+      case 'body':
+        // A client's request to a server in the cluster.
+        if ('protocol' in parent) return unclassified(`${String(parent.method)} ${owner}`.trim());
+        return key === 'path' ? NAME : unclassified(key);
+      case 'trusted':
+        return unclassified('certificate');
+    }
+    if (known.PLAIN_FIELDS.has(key)) return NAME;
+    return this.#reading.isProse ? { kind: 'echo' } : unclassified(key);
+  }
+
+  #inputs(inputs: readonly unknown[], around: Around): unknown[] {
+    for (const line of successfulLines(inputs)) this.#successful.add(line);
+    const mapped: unknown[] = [];
+    // A terminal sends single keys, so a program's input is a value line by line.
+    const open = new Map<unknown, number[]>();
+    const close = (id: unknown): void => {
+      const indices = open.get(id) ?? [];
+      const line = indices.map((index) => fieldsOf(inputs[index]).text).join('');
+      const masked = line && this.#rewrite(line, unclassified('input'));
+      if (masked !== line)
+        for (const index of indices)
+          mapped[index] = { ...fieldsOf(inputs[index]), text: index === indices.at(-1) ? masked : '' };
+      open.delete(id);
+    };
+    for (const [index, input] of inputs.entries()) {
+      const { kind, id, text } = fieldsOf(input);
+      const isKeys = kind === 'input' && typeof text === 'string';
+      mapped.push(isKeys ? input : this.any(input, 'inputs', {}, around));
+      if (!isKeys) continue;
+      open.set(id, [...(open.get(id) ?? []), index]);
+      if (/[\r\n\x03\x04]$/.test(text)) close(id);
+    }
+    for (const id of [...open.keys()]) close(id);
+    return mapped;
   }
 
   /** What was typed at a silent prompt is a secret. */
-  #keys(text: string, silentLines: readonly unknown[]): string {
-    return text
-      .split('\n')
-      .map((line, index) => this.#rewrite(line, { kind: silentLines.includes(index) ? 'secret' : 'line' }))
-      .join('\n');
-  }
-
-  #file(path: string, text: string): string {
-    return this.#rewrite(text, {
-      kind: 'file',
-      name: path,
-      holder: { kind: 'file', name: path.replace(/^\/home\/docker\//, '') },
+  #keys(text: string, { silentLines }: Fields): string {
+    let line = 0;
+    return text.replace(/[^\r\n\x03\x04]+|\n/g, (keys) => {
+      if (keys !== '\n')
+        return this.#rewrite(keys, [silentLines].flat().includes(line) ? LOGIN : unclassified('input'));
+      line++;
+      return keys;
     });
   }
 
-  #data(base64: string, name: string, { path = '', configs }: Surroundings): string {
+  /** A file is `path: text` in a scenario, and `path: { text }` on a disk. */
+  #files(files: Fields, around: Around): Fields {
+    return mapValues(files, (part, path) => {
+      if (typeof part === 'string') return this.#file(path, part);
+      const { text } = fieldsOf(part);
+      if (typeof text !== 'string') return this.any(part, 'entries', files, around);
+      return { ...fieldsOf(part), text: this.#file(path, text) };
+    });
+  }
+
+  #file(path: string, text: string): string {
+    return this.#rewrite(text, { kind: 'file', key: path });
+  }
+
+  #data(base64: string, { path, owner }: Around): string {
     const text = decodeBase64Text(base64);
-    const place: Place =
-      path.startsWith('/secrets') || configs === 'secret'
-        ? { kind: 'secret', holder: { kind: 'secret', name } }
-        : { kind: 'file', name, holder: { kind: 'file', name } };
-    const masked = this.#rewrite(text, place);
+    const isSecret = !path.startsWith('/configs') || this.#reading.isReal;
+    const masked = this.#rewrite(text, isSecret ? secretNamed(owner) : { kind: 'file', key: owner });
     return masked === text ? base64 : encodeBase64(utf8Bytes(masked));
   }
 
-  /** A text that may be JSON itself: a query's parameter, or the output of `docker inspect` that was imported. */
-  #json(text: string, around: Surroundings, otherwise: PlaceKind, key = ''): string {
+  /** A text that may be JSON itself. */
+  #json(text: string, around: Around, otherwise: Place, key = 'body'): string {
     const value = parseJson(text);
-    if (typeof value !== 'object' || value === null) return this.#rewrite(text, { kind: otherwise });
+    if (typeof value !== 'object' || value === null) return this.#rewrite(text, otherwise);
     const masked = JSON.stringify(this.any(value, key, {}, around));
     return masked === JSON.stringify(value) ? text : masked;
   }
 
-  #header(name: string, value: string, around: Surroundings): string {
-    if (!/^X-Registry-(Auth|Config)$/i.test(name))
-      return this.#rewrite(value, {
-        kind: STANDARD_HEADER.test(name) ? 'syntax' : 'text',
-        name,
-        holder: around.holder,
-      });
+  #header(name: string, value: unknown, around: Around): unknown {
+    if (known.CLIENT_HEADERS.has(name.toLowerCase())) return this.#all(value, { kind: 'echo' });
+    if (typeof value === 'string' && /^authorization$/i.test(name) && value.startsWith('Basic ')) {
+      const login = decodeBase64Text(value.slice('Basic '.length));
+      const masked = mapLogin(login, this.#rewrite);
+      return masked === login ? value : `Basic ${encodeBase64(utf8Bytes(masked))}`;
+    }
+    if (typeof value !== 'string' || !/^X-Registry-(Auth|Config)$/i.test(name))
+      return this.#all(value, unclassified(name));
     const json = decodeBase64Text(value.replaceAll('-', '+').replaceAll('_', '/'));
-    const masked = this.#json(json, { ...around, holder: LOGIN }, 'secret');
+    const masked = this.#json(json, around, LOGIN, /Auth$/i.test(name) ? 'body' : 'Containers');
     return masked === json ? value : encodeBase64(utf8Bytes(masked)).replaceAll('+', '-').replaceAll('/', '_');
   }
 
+  /** A pull has its image in two parameters. */
+  #queriedImage({ fromImage, tag }: Fields): Fields {
+    if (typeof fromImage !== 'string') return {};
+    const isTag = typeof tag === 'string' && tag !== '' && !tag.includes(':');
+    const masked = this.#rewrite(isTag ? `${fromImage}:${tag}` : fromImage, { kind: 'image' });
+    const at = isTag ? masked.lastIndexOf(':') : -1;
+    return at < 0 ? { fromImage: masked } : { fromImage: masked.slice(0, at), tag: masked.slice(at + 1) };
+  }
+
   /** `id` is that of an import's assumption. */
-  #assumed(id: string, value: string): string {
+  #assumed(id: string, value: unknown): unknown {
     const [, kind, name = ''] = /^(variable:|override:|file:|external:secret |external:config )(.*)/s.exec(id) ?? [];
-    if (kind === undefined) return this.#rewrite(value, { kind: 'name' });
-    if (kind === 'variable:') return this.#rewrite(value, settingPlace(name, { kind: 'variable', name }));
-    if (kind === 'override:') return this.#rewrite(value, { kind: 'text', name });
-    if (kind === 'external:secret ') return this.#rewrite(value, { kind: 'secret', holder: { kind: 'secret', name } });
-    return this.#file(name, value);
+    if (kind === undefined) return this.#all(value, NAME);
+    if (kind === 'variable:') return this.#all(value, settingPlace('variable', name));
+    if (kind === 'override:') return this.#all(value, name.endsWith('.image') ? { kind: 'image' } : unclassified(name));
+    return this.#all(value, kind === 'external:secret ' ? secretNamed(name) : { kind: 'file', key: name });
   }
 
-  /** A constraint's value has the place of the node's label, so that the two still match. */
-  #constraint(text: string, { otherwise }: Surroundings): string {
-    const [, start, name, value] = /^(\s*\w+\.labels\.(.+?)\s*[=!]=\s*)(.*)$/s.exec(text) ?? [];
-    if (start === undefined) return this.#rewrite(text, { kind: otherwise });
-    return (
-      this.#rewrite(start, { kind: otherwise }) + this.#rewrite(value!, { kind: kindOfNodeLabel(value!), name: name! })
-    );
+  #arguments(value: unknown, key: string, { owner }: Around): unknown {
+    const place: Place = { kind: 'value', holder: { kind: key === 'Test' ? 'check' : 'argument', name: owner } };
+    const isForm = (item: unknown, index: number): boolean =>
+      key === 'Test' && index === 0 && HEALTH_FORMS.includes(String(item));
+    return Array.isArray(value)
+      ? value.map((item: unknown, index) => (isForm(item, index) ? item : this.#all(item, place)))
+      : this.#all(value, place);
   }
 
-  #arguments(value: unknown, key: string, parent: Fields, around: Surroundings): unknown {
-    const { holder } = around;
-    if (typeof value === 'string') return this.#rewrite(value, { kind: 'value', holder });
-    if (!Array.isArray(value)) return this.any(value, '', parent, around);
-    const program = key === 'Args' ? parent.Command : key === 'Cmd' ? parent.Entrypoint : null;
-    let before = [program ?? []].flat().join(' ');
+  #settings(value: unknown, key: string): unknown {
+    const kind = known.VARIABLES.has(key) ? 'variable' : 'setting';
+    const setting = (part: unknown, name: string): unknown => {
+      const isDockers = key === 'Attributes' && (known.EVENT_ATTRIBUTES.has(name) || /\.(old|new)$/.test(name));
+      return this.#all(part, isDockers ? { kind: /^image/.test(name) ? 'image' : 'name' } : settingPlace(kind, name));
+    };
+    if (typeof value === 'string') return this.#json(value, { path: '', owner: '' }, unclassified(key), key);
+    if (!Array.isArray(value)) return mapValues(fieldsOf(value), setting);
     return value.map((item: unknown) => {
-      if (typeof item !== 'string') return this.any(item, key, parent, around);
-      const masked = this.#rewrite(item, { kind: 'value', before, holder });
-      before = argumentsUpTo(before, item);
-      return masked;
+      const pair = typeof item === 'string' ? splitSetting(item) : null;
+      return pair ? `${pair[0]}=${String(setting(pair[1], pair[0]))}` : this.#all(item, unclassified(key));
     });
   }
-
-  #settings(value: unknown, key: string, parent: Fields, around: Surroundings): unknown {
-    const isOfNode = ['Availability', 'EngineVersion', 'address', 'resources'].some((field) => field in parent);
-    const setting = (name: string, text: string): string => {
-      if (key === 'Attributes' && EVENT_ATTRIBUTE.test(name)) return this.#rewrite(text, { kind: around.otherwise });
-      const place = settingPlace(
-        name,
-        key === 'Env' || key === 'buildargs' ? { kind: 'variable', name } : { kind: 'setting', name },
-      );
-      return this.#rewrite(text, isOfNode ? { ...place, kind: kindOfNodeLabel(text) } : place);
-    };
-    if (typeof value === 'string') return this.#json(value, around, 'value', key);
-    if (Array.isArray(value))
-      return value.map((item: unknown) => {
-        if (typeof item !== 'string') return this.#settings(item, key, parent, around);
-        const [, name, text] = /^([^=\s]+)=(?!=+$)(.*)$/s.exec(item) ?? [];
-        if (name === undefined) return this.#rewrite(item, { kind: 'text', holder: around.holder });
-        return `${this.#rewrite(name, { kind: around.otherwise })}=${setting(name, text!)}`;
-      });
-    if (typeof value !== 'object' || value === null) return value;
-    return this.#entries(value as Fields, around, (part, name) =>
-      typeof part === 'string' ? setting(name, part) : this.#settings(part, key, parent, around),
-    );
-  }
 }
 
-const LOGIN: Holder = { kind: 'secret', name: 'docker login' };
+const unclassified = (name: string): Place => ({ kind: 'value', holder: { kind: 'setting', name } });
+const secretNamed = (name: string): Place => ({ kind: 'secret', holder: { kind: 'secret', name } });
 
-/** Adds an argument to those before it. Only the last ones can announce a credential. */
-export const argumentsUpTo = (before: string, item: string): string => `${before} ${item}`.slice(-300);
-
-function kindOf(key: string, parent: Fields): PlaceKind | undefined {
-  // The input of `docker exec`, a request of a client such as `curl`, and a bookmark.
-  if (key === 'text' || (key === 'path' && 'protocol' in parent)) return 'line';
-  // The lines of an experiment.
-  if (parent.is === 'scenario' && (key === 'setup' || key === 'action')) return 'line';
-  if (key === 'name' && 'at' in parent) return 'output';
-  if (key === 'JoinToken')
-    return [parent.RemoteAddrs].flat().every((address) => SIMULATED_ADDRESS.test(String(address))) ? 'name' : 'secret';
-  return KINDS.find(([pattern]) => pattern.test(key))?.[1];
-}
-
-function surroundingsOf({ method, path, Name }: Fields, key: string, around: Surroundings): Surroundings {
-  if (typeof method === 'string' && typeof path === 'string') {
-    // A read creates no name.
-    const otherwise = method === 'GET' ? 'echo' : around.otherwise;
-    return { ...around, path, otherwise, holder: path === '/auth' ? LOGIN : undefined };
-  }
-  const isService = typeof Name === 'string' && (key === 'body' || key === 'Spec');
-  return isService ? { ...around, holder: { kind: 'setting', name: Name } } : around;
+function surroundingsOf(fields: Fields, key: string, around: Around): Around {
+  const { method, path, protocol, query, Name, Image, Data } = fields;
+  if (key === 'hosts' || ['Availability', 'Role', 'Description'].some((field) => field in fields))
+    return { ...around, isOfNode: true };
+  if (typeof protocol === 'string') return { ...around, owner: String(fields.host ?? '') };
+  if (typeof method === 'string' && typeof path === 'string')
+    return { path, owner: String(fieldsOf(query).name ?? '') };
+  if (typeof Name === 'string' && (key === 'body' || key === 'Spec' || Data !== undefined))
+    return { ...around, owner: Name };
+  return around.owner === '' && typeof Image === 'string' ? { ...around, owner: 'container' } : around;
 }

@@ -1,19 +1,43 @@
-/** Part of the first rule: a value that the simulation itself has made up is nobody's secret. */
+/** A value that the simulation itself has made up is nobody's secret. */
 import { drawnValues } from '../../lib/drawn-values.ts';
+import { readPem } from '../../lib/tls/pem.ts';
+import { COMMON_FILES } from '../../shell/os/memory-files.ts';
 import type { Place } from './place.ts';
 
 /** A manager's `state.json`, which a backup of the swarm holds. */
-const NODE_ID = /(?<="node_id":")[a-z\d]{25}(?=","addr")/g;
+const NODE_STATE = /^\[(,?\{"node_id":"[a-z\d]{25}","addr":"[\d.]+:\d+"\})*\]$/;
+const COMMON = new Set(Object.values(COMMON_FILES).map((text) => text.trim()));
 const STICKY_SETTING = /sticky\.cookie|dynamic-cookie-key/i;
 /** A proxy's hash of a task's address, in a request's header and in curl's cookie jar. */
-const STICKY_COOKIE = { header: /(?<=^|; )[\w-]+=[a-f\d]{16}(?=;|$)/g, jar: /(?<=\t0\t[\w-]+\t)[a-f\d]{16}$/gm };
+const STICKY_COOKIE = /^[\w-]+=[a-f\d]{16}$/;
+const STICKY_JAR = /^# Netscape HTTP Cookie File\n(#.*\n|\n)*(.*\t[a-f\d]{16}(\n|$))*$/;
 
-export function madeUpValues(places: readonly (readonly [text: string, place: Place])[]): string[] {
-  const isSticky = places.some(([text]) => STICKY_SETTING.test(text));
-  const patternsFor = ({ kind, name }: Place): RegExp[] => {
-    if (kind === 'file') return isSticky ? [NODE_ID, STICKY_COOKIE.jar] : [NODE_ID];
-    return isSticky && kind === 'text' && name === 'Cookie' ? [STICKY_COOKIE.header] : [];
-  };
-  const found = places.flatMap(([text, place]) => patternsFor(place).flatMap((pattern) => text.match(pattern) ?? []));
-  return [...drawnValues(), ...found];
+/** Returns the cookies that the proxies of a piece of work have made up. */
+export function stickyCookiesIn(places: readonly (readonly [string, Place])[]): string[] {
+  if (!places.some(([text, { key = '' }]) => STICKY_SETTING.test(key) || STICKY_SETTING.test(text))) return [];
+  return places.flatMap(([text, { kind, holder }]) =>
+    (kind === 'file' ? STICKY_JAR.test(text) : holder?.name === 'Cookie' && STICKY_COOKIE.test(text))
+      ? text.trim()
+      : [],
+  );
+}
+
+/** `isName` says whether a word is a name or address of the cluster. */
+export function isMadeUp(value: string, isName: (word: string) => boolean): boolean {
+  if (COMMON.has(value) || NODE_STATE.test(value) || drawnValues().includes(value)) return true;
+  // A host's `/etc/hosts`.
+  if (value.startsWith('127.0.0.1'))
+    return value
+      .split(/\s+/)
+      .every((word) => isName(word) || /^(127\.0\.[01]\.1|::1|localhost|ip6-[a-z]+)$/.test(word));
+  if (!value.startsWith('-----BEGIN')) return false;
+  // Only the simulated `openssl` writes blocks that can be read. A passphrase is the user's.
+  const blocks = [
+    ...readPem('CERTIFICATE', value),
+    ...readPem('CERTIFICATE REQUEST', value),
+    ...readPem('PRIVATE KEY', value).filter(({ fields }) => fields?.passphrase === undefined),
+  ];
+  return (
+    blocks.reduce((rest, { text, fields }) => (fields ? rest.replace(text.trimEnd(), '') : rest), value).trim() === ''
+  );
 }

@@ -1,6 +1,9 @@
 /** Decides what stands in for a private value: a placeholder in what must run, and its name in a report or an error. */
+import { cached } from '../../lib/cached.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { isRecord } from '../../protocol/is-record.ts';
+import { privateLines } from '../edit/private-lines.ts';
+import type { Rewrite } from './place.ts';
 import { type Options, PrivateValues, type StandIn } from './private-values.ts';
 
 /** Equal values get the same placeholder, so a client's password still matches its server's. */
@@ -9,16 +12,12 @@ export class Placeholders {
   #last = 0;
 
   /** Returns a function that gives them out. `work` may have some already, from an earlier time that it was shared. */
-  for(work: PrivateValues, kept: ReadonlySet<string> = new Set()): StandIn {
+  for(work: PrivateValues): StandIn {
     for (const [text] of work.places)
-      for (const [, number] of text.matchAll(/placeholder(\d{1,6})/g))
+      for (const [, number] of text.matchAll(/placeholder(\d{1,6})/gi))
         this.#last = Math.max(this.#last, Number(number));
-    return (value) => {
-      if (kept.has(value)) return value;
-      // Letters and digits need no quoting, and are valid in a URL and in base64.
-      if (!this.#given.has(value)) this.#given.set(value, `placeholder${++this.#last}`);
-      return this.#given.get(value)!;
-    };
+    // Letters and digits need no quoting, and are valid in a URL and in base64.
+    return (value) => cached(this.#given, value, () => `placeholder${++this.#last}`);
   }
 }
 
@@ -29,18 +28,35 @@ export function maskReport<Value>(report: Value, material: unknown, options: Opt
     const name = values.found.get(value)?.variable;
     return name === undefined ? '***' : `\${${name}}`;
   });
-  return mapTexts(report, (text) => rewrite(text, { kind: 'echo' }));
+  // An error is what a program has printed.
+  const kind = typeof report === 'string' ? 'echo' : 'prose';
+  return mapTexts(report, (text, key) => (key === 'diff' ? maskDiff(text, values, rewrite) : rewrite(text, { kind })));
+}
+
+/** A diff must apply, and avoids the lines that have values (`edit/hunks.ts`). Only a hunk that changes one is masked. */
+function maskDiff(diff: string, { places }: PrivateValues, rewrite: Rewrite): string {
+  const withValues = new Set(
+    places.flatMap(([text, { kind }]) => {
+      const isPrivate = kind === 'file' ? privateLines(text) : [];
+      return text.split('\n', isPrivate.length).flatMap((line, index) => (isPrivate[index] ? `-${line}` : []));
+    }),
+  );
+  const hunks = diff.split(/^(?=@@)/m).map((hunk) => {
+    if (!hunk.split('\n').some((line) => withValues.has(line))) return hunk;
+    return hunk.replace(/(?<=^[-+]).*/gm, (line) => rewrite(line, { kind: 'typed' }));
+  });
+  return hunks.join('');
 }
 
 /** The fields of reports and events whose values are fixed words. */
 const FIXED_WORD = /^(kind|is|finding|problem|severity|method|origin|for|availability|state|role|code)$/;
 
 /** Rewrites the texts of a report or an event. */
-export function mapTexts<Value>(value: Value, rewrite: (text: string) => string): Value {
+export function mapTexts<Value>(value: Value, rewrite: (text: string, key: string) => string): Value {
   // A reviver of `JSON.parse` would take several times as long.
   const mapped = (part: unknown, key: string): unknown => {
     if (typeof part === 'string')
-      return FIXED_WORD.test(key) && /^([a-z.-]+|[A-Z]+)$/.test(part) ? part : rewrite(part);
+      return FIXED_WORD.test(key) && /^([a-z.-]+|[A-Z]+)$/.test(part) ? part : rewrite(part, key);
     if (Array.isArray(part)) return part.map((item) => mapped(item, ''));
     if (isRecord(part)) for (const name of Object.keys(part)) part[name] = mapped(part[name], name);
     return part;

@@ -2,10 +2,16 @@
  * Finds where a text repeats any of many values, in one pass. The values never become a regular expression, whose size
  * is limited and whose error would print them all.
  */
-import type { Span } from './place.ts';
 
-/** Shorter values occur all over ordinary text. */
-export const SHORTEST = 3;
+/** A part of a text that spells a value. */
+export interface Span<Value> {
+  from: number;
+  to: number;
+  value: Value;
+}
+
+/** Shorter spellings occur all over ordinary text. */
+const SHORTEST = 3;
 /** Any piece of a value that is twice this long is recognised. */
 const BLOCK = 12;
 /** The engine and the client cut a line without an ellipsis, but never before this many characters. */
@@ -26,13 +32,6 @@ function standsAlone(text: string, from: number, to: number): boolean {
   return isStart && !/^[.-]?\w/.test(text.slice(to, to + 2));
 }
 
-/** True if the value is in the text, and not only inside a longer word. */
-export function occursIn(text: string, value: string): boolean {
-  for (let at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + 1))
-    if (!/\w/.test(text.charAt(at - 1) + text.charAt(at + value.length))) return true;
-  return false;
-}
-
 /** The ways in which JSON, YAML, `.env`, a shell, a terminal and a URL spell a value. */
 export function spellingsOf(value: string): string[] {
   const json = JSON.stringify(value).slice(1, -1);
@@ -42,23 +41,23 @@ export function spellingsOf(value: string): string[] {
   return [...new Set([...dollars, value.replaceAll('\n', '\r\n'), url, url.replaceAll('%20', '+')])];
 }
 
-export type FindOccurrences = (text: string) => Span[];
+export type FindOccurrences<Value> = (text: string) => Span<Value>[];
 
 /** For files and requests, which hold a value whole. `values` has the value of each spelling. */
-export function wholeOccurrences(values: ReadonlyMap<string, string>): FindOccurrences {
+export function wholeOccurrences<Value>(values: ReadonlyMap<string, Value>): FindOccurrences<Value> {
   const whole = wholeValues(values);
   return (text) => spansOf(text, values, [whole]);
 }
 
 /** For what programs print: there a value may be in another case, wrapped, or cut off. */
-export function printedOccurrences(given: ReadonlyMap<string, string>): FindOccurrences {
+export function printedOccurrences<Value>(given: ReadonlyMap<string, Value>): FindOccurrences<Value> {
   const values = new Map([...given].map(([spelling, value]) => [lowerCase(spelling), value]));
   const finders = [wholeValues(values), pieces([...values.keys()]), cutValues([...values.keys()])];
   return (text) => spansOf(lowerCase(text), values, finders);
 }
 
-function spansOf(text: string, values: ReadonlyMap<string, string>, finders: readonly Finder[]): Span[] {
-  const spans: Span[] = [];
+function spansOf<Value>(text: string, values: ReadonlyMap<string, Value>, finders: readonly Finder[]): Span<Value>[] {
+  const spans: Span<Value>[] = [];
   if (values.size === 0) return spans;
   for (let at = 0; at < text.length; at = Math.max(at + 1, spans.at(-1)?.to ?? 0)) {
     const match = finders.reduce<Match | null>((found, find) => found ?? find(text, at), null);
@@ -77,7 +76,7 @@ function byStart<Item>(values: Iterable<string>, itemOf: (value: string) => Item
   return groups;
 }
 
-function wholeValues(values: ReadonlyMap<string, string>): Finder {
+function wholeValues(values: ReadonlyMap<string, unknown>): Finder {
   const lengths = byStart(values.keys(), ({ length }) => length);
   return (text, at) => {
     for (const length of lengths.get(text.slice(at, at + SHORTEST)) ?? []) {

@@ -1,52 +1,92 @@
-/** A text's place says how strictly its words are judged. See README.md. */
+/** A text's place alone says whether it is a value. See README.md. */
 import type { SharedItem } from '../../protocol/import.ts';
 
 /**
- * - `secret`: all of it is private.
- * - `value`: a variable, argument, label or option. Each word is private unless it is plainly harmless.
- * - `line`: a typed line, or a node's label. A short word with a number is harmless too, such as `rack-2`, and so is
- *   an identifier that stands where only a name can.
- * - `text`: a configuration, a page or a comment. Like `line`, with the long words of prose.
- * - `code`: like `text`, with every identifier outside its strings and comments.
- * - `syntax`: it has a well-known form, such as a Traefik rule. All identifiers and long words are harmless.
- * - `log`: what a real container has printed. Like `syntax`, with the ids of containers.
- * - `output`: what Docker has printed. Like `syntax`, with all ids.
- * - `echo`: it has no values of its own, but may repeat one.
- * - `name`: a name, image, port or path of the cluster. Its words are harmless wherever they occur.
- * - `file`: the places in it depend on what kind of file it is.
+ * - `value`: a whole unit of the user's own.
+ * - `secret`: a value that does not leave for equalling a name.
+ * - `quote`: a part of a value that a program may repeat. It is replaced, but not listed.
+ * - `name`: it is no value, as a port, an id or a constraint is not.
+ * - `own-name`: the name of something in the cluster. A value that equals it may leave.
+ * - `typed`: it has no value of its own, but may repeat a whole one.
+ * - `echo`: what a program has printed. It may also repeat parts of a value.
+ * - `prose`: the product's own sentences, which repeat single words of a value only in quotation marks.
+ * - `image`, `file`, `line`: these have places inside them.
  */
 export type PlaceKind =
-  'secret' | 'value' | 'line' | 'text' | 'code' | 'syntax' | 'log' | 'output' | 'echo' | 'name' | 'file';
+  'value' | 'secret' | 'quote' | 'name' | 'own-name' | 'typed' | 'echo' | 'prose' | 'image' | 'file' | 'line';
 
 /** The name by which the user knows a value. */
-export interface Holder {
-  kind: SharedItem['kind'];
-  name: string;
-}
+export type Holder = Pick<SharedItem, 'kind' | 'name'>;
 
 export interface Place {
   kind: PlaceKind;
-  /** The name that the text is assigned to, or the path of a file. */
-  name?: string;
-  /** The arguments that precede an argument. */
-  before?: string;
   holder?: Holder | undefined;
-  /** The text is in a stack file, where `$NAME` is filled in and `$$` is one `$`. */
-  isTemplate?: boolean;
-  /** The text is in an env file or the environment. */
-  isUnpublished?: boolean;
-  /** The text is a password that Docker took for a name, so it is replaced in names too. */
-  isMisplaced?: boolean;
+  /** The variable, label or option that the text is assigned to, or the path of a file. */
+  key?: string | undefined;
+  /** The text has references to variables. These are the literal pieces between them. */
+  pieces?: readonly string[] | undefined;
+  /** The text is in an env file. */
+  isInEnvFile?: boolean;
+  /** The text is only a part of the file that holds it. */
+  isPartOfFile?: boolean;
+  /** The text is filled into a name of a stack file. */
+  isFilledIn?: boolean;
+  /** Arguments follow an image. */
+  isFollowed?: boolean;
+  /** A line has led to a successful request or fault. */
+  isSuccessful?: boolean;
+  /** The line is in a note. If it is private and has succeeded, it is emptied, so that its requests stand for it. */
+  isNote?: boolean;
+  /** Returns the text with the places inside it rewritten, for when the value itself leaves. */
+  inside?(rewrite: Rewrite): string;
 }
 
 export type Rewrite = (text: string, place: Place) => string;
 
-/** A private part of a text. */
-export interface Span {
+/** A part of a text, and what takes its place. */
+export interface Edit {
   from: number;
   to: number;
-  /** The value, if the text spells it differently. */
-  value?: string;
-  /** Returns what stands in the text for a placeholder, if that is not the placeholder itself. */
-  encode?(placeholder: string): string;
+  text: string;
+}
+
+/** An edit that overlaps an earlier one is skipped. */
+export function withEdits(text: string, edits: readonly Edit[]): string {
+  let [result, done] = ['', 0];
+  for (const edit of edits.toSorted((a, b) => a.from - b.from || b.to - a.to)) {
+    if (edit.from < done) continue;
+    result += text.slice(done, edit.from) + edit.text;
+    done = edit.to;
+  }
+  return result + text.slice(done);
+}
+
+/** Spells `masked` where `written` has spelled `text`, in the same quotes if no escape is in the way. */
+export function respelled(written: string, text: string, masked: string, quote: (text: string) => string): string {
+  if (masked === text) return written;
+  const at = written.indexOf(text);
+  return at < 0 ? quote(masked) : written.slice(0, at) + masked + written.slice(at + text.length);
+}
+
+/** Docker sets these itself, to names and ids. */
+const DOCKERS_OWN = /^com\.docker\.(stack\.namespace$|swarm\.|compose\.|network\.)/;
+
+/** Returns the place of the value of a variable, label or option. */
+export function settingPlace(kind: 'variable' | 'setting', key: string): Place {
+  if (key === 'com.docker.stack.image') return { kind: 'image' };
+  return DOCKERS_OWN.test(key) ? { kind: 'name' } : { kind: 'value', key, holder: { kind, name: key } };
+}
+
+/** Splits `NAME=value`. Returns null for any other text, such as base64 with its padding. */
+export function splitSetting(text: string): [key: string, value: string] | null {
+  const [, key, value] = /^([^=\s]+)=(?!=+$)(.*)$/s.exec(text) ?? [];
+  return key === undefined ? null : [key, value!];
+}
+
+export const LOGIN: Place = { kind: 'secret', holder: { kind: 'secret', name: 'login' } };
+
+/** Rewrites the password of `user:password`, or all of a text without a user. */
+export function mapLogin(login: string, rewrite: Rewrite): string {
+  const start = login.indexOf(':') + 1;
+  return login.slice(0, start) + rewrite(login.slice(start), LOGIN);
 }

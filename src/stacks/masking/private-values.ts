@@ -1,271 +1,256 @@
 /**
- * Decides which values are private, for every exit and whatever their origin. README.md has the rules. It reads only
+ * Decides which values are private, for every exit and whatever their origin. README.md has the design. It reads only
  * the JSON that is about to leave, so it also covers the work of earlier releases.
  */
-import { exampleFiles } from '../../content/examples/example-files.ts';
 import { cached } from '../../lib/cached.ts';
-import { BUILT_IN_PASSWORDS, BUILT_IN_WORDS } from './built-in-words.ts';
-import { credentialsIn, withoutPublicPem } from './credentials.ts';
-import { ProjectFiles } from './file-places.ts';
-import { isIdentifier, isPlainWord, privateWordsIn, wordsOf } from './harmless-words.ts';
-import { mapPlaces, type Surroundings } from './json-places.ts';
-import { madeUpValues } from './made-up-values.ts';
-import {
-  type FindOccurrences,
-  occursIn,
-  printedOccurrences,
-  SHORTEST,
-  spellingsOf,
-  wholeOccurrences,
-} from './occurrences.ts';
-import type { Holder, Place, Rewrite, Span } from './place.ts';
+import { nameOf } from '../../shell/os/paths.ts';
+import { BUILT_IN } from './built-in-values.ts';
+import { repositoryOf } from './image-places.ts';
+import { mapPlaces } from './json-places.ts';
+import { PRINTED_WORDS, STACK_FIELDS } from './known-fields.ts';
+import { isMadeUp, stickyCookiesIn } from './made-up-values.ts';
+import { type FindOccurrences, printedOccurrences, wholeOccurrences } from './occurrences.ts';
+import { type Holder, type Place, type Rewrite, withEdits } from './place.ts';
+import { collectInto, keyOf, opener, type Placed } from './places-inside.ts';
+import { type Published, publishedIn } from './published-values.ts';
+import { type Found, mapUrlPasswords, type Reach, type Repeated, repetitionsOf } from './repetitions.ts';
+import { isFilledFrom } from './templates.ts';
 
 export interface Options {
-  /** JSON that came from someone else, such as a lesson or a lab sheet. What its texts print is harmless. */
+  /** JSON that came from someone else, such as a lesson or a lab sheet. Its values may leave. */
   published?: unknown;
+  /** Values that the simulation or an import has made up. */
+  madeUp?: readonly string[];
   /** Further names of the cluster. */
   names?: Iterable<string>;
-  /** Texts that are known to be secrets. */
-  secrets?: readonly string[];
   /** The objects are those of a real swarm, where a password of the lessons is a real one, and configs stay hidden. */
   isReal?: boolean;
+  /** Says whether the value of a variable, label or option may leave because of its key. */
+  isShown?(key: string): boolean;
   /** A variable of an env file stays private even if it was filled into a name or a path. */
   hidesFilledNames?: boolean;
 }
 
-/** Returns what stands in for a value, or the value itself to keep it. `spelling` is the text that it replaces. */
+/** Returns what stands in for a value. `spelling` is the text that it replaces. */
 export type StandIn = (value: string, spelling: string) => string;
 
-export interface PrivateValue {
+export interface PrivateValue extends Found {
   /** Where it was first seen. */
-  holder: Holder | undefined;
-  isCredential: boolean;
-  /** The variable of an env file that it is the whole value of. */
+  holder: Holder;
+  /** The variable of an env file that it is the value of. */
   variable?: string;
 }
 
-const PLACEHOLDER = /^((# |-- )?placeholder(\d*|-[a-z]+)|•+[a-f\d]*)$/;
-const builtInWords = new Set(BUILT_IN_WORDS.split(/\s+/));
-const builtInFiles = new Set(Object.values(exampleFiles));
-const builtInPasswords = new Set(BUILT_IN_PASSWORDS);
-const HAS_OWN_VALUES: readonly Place['kind'][] = ['value', 'line', 'text', 'code', 'syntax', 'log', 'output'];
-const IS_PRINTED: readonly Place['kind'][] = ['log', 'output', 'echo'];
+const PLACEHOLDER = /^((# |-- )?[Pp]laceholder(\d*|-[a-z]+)|•+[a-f\d]*)$/;
+const NOTHING: ReadonlySet<string> = new Set();
+const URL_PASSWORD: Place = { kind: 'secret', holder: { kind: 'secret', name: 'password in a URL' } };
+const builtIn: Published = {
+  values: new Set(BUILT_IN.values),
+  secrets: new Set(BUILT_IN.secrets),
+  words: new Set(BUILT_IN.words),
+};
 
-const keyOf = (text: string, { kind, name = '', before = '', isTemplate = false }: Place): string =>
-  `${kind}\0${name}\0${before}\0${isTemplate}\0${text}`;
-
-function textsIn(value: unknown): string[] {
-  if (typeof value === 'string') return [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
-}
+const isValue = ({ kind }: Place): boolean => kind === 'value' || kind === 'secret' || kind === 'quote';
 
 export class PrivateValues {
-  /** In the order of their first occurrence. */
+  /** By their texts, without the blanks around them. */
   readonly found = new Map<string, PrivateValue>();
-  readonly files: ProjectFiles;
-  /** Each text of the material that is in no file, or is a file. */
-  readonly places: (readonly [text: string, place: Place])[] = [];
-  /** The same, with the parts of each file in its place. */
-  readonly parts: (readonly [text: string, place: Place])[] = [];
+  /** Each text of the material, with images, files and lines as wholes. */
+  readonly places: Placed[] = [];
   readonly #options: Options;
-  readonly #published: string;
-  readonly #publishedWords: ReadonlySet<string>;
-  readonly #names = new Set<string>();
-  /** A label's key may define a name, as `traefik.http.middlewares.to-https.…` does. */
-  readonly #nameParts = new Set<string>();
-  readonly #misplaced = new Set<string>();
-  readonly #spans = new Map<string, (Span & { isCredential: boolean })[]>();
-  /** The value of each spelling, for the values that are also replaced outside the place where they were found. */
-  readonly #repeated = new Map<string, string>();
-  readonly #finders = new Map<string, FindOccurrences>();
+  readonly #published: readonly Published[];
+  readonly #madeUp: ReadonlySet<string>;
+  readonly #open: (leaf: Rewrite) => Rewrite;
+  /** A value that equals one of these may leave. */
+  readonly #names: Set<string>;
+  /** The words that leave anyway, as parts of names, ports and constraints. */
+  readonly #words = new Set<string>();
+  /** The names that a stack file spells out. */
+  readonly #written = new Set<string>();
+  /** The values that have no references, private or not. */
+  readonly #plain: Placed[] = [];
 
   /** `material` is saved work, objects of the Engine API, or a list of such things. */
   constructor(material: unknown, options: Options = {}) {
+    const { isReal, published, names = [] } = options;
     this.#options = options;
-    mapPlaces(material, this.#surroundings('name'), collectInto(this.places));
-    this.#published = textsIn([options.published, options.isReal ? [] : madeUpValues(this.places)]).join('\n');
-    this.#publishedWords = new Set(wordsOf(this.#published));
-    const texts = (kind: Place['kind']) => this.places.filter(([, place]) => place.kind === kind);
-    this.files = new ProjectFiles(
-      texts('file').map(([text, { name = '' }]) => [name, text]),
-      [...texts('secret').map(([text]) => text), ...(options.secrets ?? [])],
-    );
-    const { parts } = this;
-    const collect = this.#intoFiles(collectInto(parts));
-    for (const [text, place] of this.places) collect(text, place);
-    this.#learnNames(parts);
-    for (const [text, place] of parts) this.#learn(text, place);
+    this.#published = isReal ? [] : published ? [builtIn, publishedIn(published)] : [builtIn];
+    this.#names = new Set(names);
+    mapPlaces(material, collectInto(this.places), { isReal });
+    this.#madeUp = new Set([...(options.madeUp ?? []), ...stickyCookiesIn(this.places)]);
+    this.#open = opener(this.places, { isReal, isKnown: (word) => this.#isNameInLine(word) });
+    // A request knows best what a value is called, and a line is judged by the names of all the rest.
+    const leaves: Placed[] = [];
+    const collect = this.#open(collectInto(leaves));
+    const openAll = (isNext: (kind: Place['kind']) => boolean): Placed[] => {
+      const done = leaves.length;
+      for (const [text, place] of this.places) if (isNext(place.kind)) collect(text, place);
+      return leaves.slice(done);
+    };
+    const ofRequests = openAll((kind) => kind !== 'file' && kind !== 'line');
+    const ofFiles = openAll((kind) => kind === 'file');
+    for (const [text, { kind }] of ofFiles) if (kind === 'name' || kind === 'own-name') this.#written.add(text);
+    this.#learnNames([...ofRequests, ...ofFiles, ...this.places]);
+    openAll((kind) => kind === 'line');
+    const values = leaves.filter(([, place]) => isValue(place));
+    for (const [text, place] of values)
+      if (!place.pieces && !place.isPartOfFile) this.#plain.push([text.trim(), place]);
+    for (const [text, place] of values) this.#learn(text, place);
+    for (const [text, { isQuote }] of [...this.found])
+      if (!isQuote)
+        mapUrlPasswords(text, (password) => {
+          this.#learn(password, URL_PASSWORD);
+          return password;
+        });
   }
 
-  /** Finds the values of a text, so that they are also replaced where other texts repeat them. */
-  #learn(text: string, place: Place): void {
-    const spans = [...this.#ownSpans(text, place)];
-    // A program may print one word of a long secret.
-    if (place.kind === 'secret' && !this.#options.isReal && spans.length > 0 && /\s/.test(text.trim()))
-      spans.push(...this.#ownSpans(text, { kind: 'text' }));
-    for (const { value: whole, isCredential } of spans)
-      for (const value of [whole!, ...(isCredential ? fragmentsOf(whole!) : [])]) {
-        const known = cached(this.found, value, (): PrivateValue => ({ holder: place.holder, isCredential }));
-        known.holder ??= place.holder;
-        known.isCredential ||= isCredential;
-        if (place.isUnpublished && place.holder && value === text) known.variable ??= place.holder.name;
-        // In prose, the word after "password:" need not be one.
-        if (!this.#isDistinctive(value) || (IS_PRINTED.includes(place.kind) && isPlainWord(value))) continue;
-        for (const spelling of spellingsOf(value))
-          if (spelling !== value || !this.#repeated.has(value)) this.#repeated.set(spelling, value);
-        this.#finders.clear();
-      }
+  /** Returns a copy of a JSON value without private values, except the `included` ones. */
+  mask<Value>(value: Value, standIn: StandIn, included = NOTHING): Value {
+    return mapPlaces(value, this.rewriter(standIn, included), this.#options);
   }
 
-  /** Returns a copy of a JSON value without private values. With `echo`, texts of no known place are taken for output. */
-  mask<Value>(value: Value, standIn: StandIn, otherwise: Surroundings['otherwise'] = 'name'): Value {
-    return mapPlaces(value, this.#surroundings(otherwise), this.rewriter(standIn));
+  /** Lists the private values of a part of the material, also those inside others. */
+  listedIn(part: unknown): string[] {
+    const used = new Set<string>();
+    const note: Rewrite = (text, place) => {
+      if (!isValue(place) || place.kind === 'quote') return text;
+      const value = this.#valueOf(text, place);
+      place.inside?.(note);
+      if (this.#leaves(value, place)) return text;
+      used.add(value);
+      mapUrlPasswords(text, (password) => note(password, URL_PASSWORD));
+      return text;
+    };
+    mapPlaces(part, this.#open(note), this.#options);
+    return [...used].filter((value) => this.found.has(value));
   }
 
   /** Returns a function that masks one text. */
-  rewriter(standIn: StandIn): Rewrite {
-    // Every host has a copy of each file.
+  rewriter(standIn: StandIn, included = NOTHING): Rewrite {
+    const finders = new Map<Reach, FindOccurrences<Repeated>>();
+    const finderFor = (reach: Reach): FindOccurrences<Repeated> => {
+      const hidden = [...this.found].filter(([value]) => !included.has(value));
+      const repeated = repetitionsOf(hidden, reach, (word) => this.#isPrintedAnyway(word));
+      return (reach === 'whole' ? wholeOccurrences : printedOccurrences)(repeated);
+    };
+    const without = (text: string, reach: Reach): string => {
+      const edits = cached(
+        finders,
+        reach,
+        finderFor,
+      )(text).map(({ from, to, value: { value, skip } }) => ({
+        from: from + skip,
+        to,
+        text: standIn(value, text.slice(from + skip, to)),
+      }));
+      return withEdits(text, edits);
+    };
+    const leaf: Rewrite = (text, place) => {
+      if (place.kind === 'typed') return without(text, 'whole');
+      if (place.kind === 'echo') return without(text, 'words');
+      if (place.kind === 'prose')
+        return without(text, 'printed').replace(/“[^”]*”|„[^“]*“/g, (quoted) => without(quoted, 'words'));
+      if (!isValue(place)) return text;
+      const value = this.#valueOf(text, place);
+      const isShown = place.kind === 'value' && place.key !== undefined && this.#options.isShown?.(place.key);
+      if (this.#leaves(value, place) && !isShown) return place.inside?.(leaf) ?? text;
+      if (!isShown && !included.has(value))
+        return place.isNote && place.isSuccessful
+          ? ''
+          : text.replace(text.trim(), (spelling) => standIn(value, spelling));
+      const inner = mapUrlPasswords(place.inside?.(leaf) ?? text, (password) =>
+        password === value ? password : leaf(password, URL_PASSWORD),
+      );
+      return without(inner, 'whole');
+    };
+    const rewrite = this.#open(leaf);
+    // Every host has a copy of each file. A watcher sees new lines of logs for ever, so output is not kept.
     const done = new Map<string, string>();
-    const inPlace = this.#intoFiles((text, place) => this.#replace(text, place, standIn));
-    return (text, place) =>
-      place.kind === 'log' ? inPlace(text, place) : cached(done, keyOf(text, place), () => inPlace(text, place));
-  }
-
-  #surroundings(otherwise: Surroundings['otherwise']): Surroundings {
-    return { otherwise, configs: this.#options.isReal ? 'secret' : 'file' };
-  }
-
-  #intoFiles(rewrite: Rewrite): Rewrite {
-    const inFile: Rewrite = (text, place) =>
-      builtInFiles.has(text) ? text : this.files.mapPlaces(text, place, rewrite);
-    return (text, place) => (place.kind === 'file' ? inFile(text, place) : rewrite(text, place));
-  }
-
-  #learnNames(parts: readonly (readonly [string, Place])[]): void {
-    const add = (text: string): void => {
-      for (const word of wordsOf(text)) {
-        this.#names.add(word);
-        for (const part of word.split('.')) this.#nameParts.add(part);
-      }
+    return (text, place) => {
+      if (place.kind === 'name' || place.kind === 'own-name') return text;
+      if (place.kind === 'echo' && this.#options.isReal) return leaf(text, place);
+      return cached(done, keyOf(text, place), () => rewrite(text, place));
     };
-    for (const name of this.#options.names ?? []) add(name);
-    const named = parts.filter(([, { kind }]) => kind === 'name');
-    for (const [text, { isTemplate }] of named) add(isTemplate ? this.files.fill(text) : text);
-    for (const [text, { isMisplaced }] of parts) if (isMisplaced) this.#misplaced.add(text);
-    for (const text of this.#misplaced) for (const names of [this.#names, this.#nameParts]) names.delete(text);
-    if (!this.#options.hidesFilledNames) return;
-    const written = new Set(named.flatMap(([text, { isTemplate }]) => (isTemplate ? wordsOf(text) : [])));
-    const templates = named.flatMap(([text, { isTemplate }]) =>
-      isTemplate && text.includes('$') ? this.files.fill(text) : [],
-    );
-    for (const [text, { isUnpublished }] of parts)
-      if (isUnpublished && !written.has(text) && templates.some((filled) => filled.includes(text)))
-        for (const names of [this.#names, this.#nameParts]) names.delete(text);
   }
 
-  readonly #isKnown = (word: string): boolean =>
-    this.#names.has(word) ||
-    this.#nameParts.has(word) ||
-    builtInWords.has(word) ||
-    this.#publishedWords.has(word) ||
-    PLACEHOLDER.test(word) ||
-    // The client adds to a capability's name.
-    this.#names.has(`CAP_${word}`) ||
-    // Swarm's DNS adds to a service's name.
-    (word.startsWith('tasks.') && this.#names.has(word.slice('tasks.'.length)));
-
-  /** The first rule. The simulated swarm's own tokens are among its names. */
-  #isPublished(credential: string): boolean {
-    if (PLACEHOLDER.test(credential)) return true;
-    if (this.#options.isReal) return false;
-    return (
-      builtInPasswords.has(credential) ||
-      // Code passes a password by its variable's name.
-      (builtInWords.has(credential) && /^([a-z]+\d+|[A-Z]+(_[A-Z]+)+)$/.test(credential)) ||
-      (/^SWM(TKN|KEY)-/.test(credential) && this.#names.has(credential)) ||
-      occursIn(this.#published, credential)
-    );
-  }
-
-  /** False for a password that is also a name, a command or a small number: the gaps elsewhere would give it away. */
-  #isDistinctive(value: string): boolean {
-    if (value.length < SHORTEST || /^\d{1,3}$/.test(value)) return false;
-    if (this.#names.has(value)) return !isIdentifier(value);
-    return this.#options.isReal === true || !builtInWords.has(value);
-  }
-
-  /** Applies the three rules to a text. */
-  #ownSpans(original: string, place: Place): (Span & { isCredential: boolean })[] {
-    const judge = () => {
-      const text = withoutPublicPem(original);
-      const valued = (span: Span, isCredential: boolean) => {
-        const spelling = original.slice(span.from, span.to);
-        return { value: place.isTemplate ? this.files.fill(spelling) : spelling, ...span, isCredential };
-      };
-      const credentials = credentialsIn(text, place).map((span) => valued(span, true));
-      const words = HAS_OWN_VALUES.includes(place.kind) ? privateWordsIn(text, place.kind, this.#isKnown) : [];
-      const isCovered = ({ from, to }: Span): boolean => credentials.some((one) => one.from < to && from < one.to);
-      // What is left of a word around a credential is judged by itself.
-      const rests = (span: Span): Span[] => {
-        const end = Math.max(...credentials.filter(({ from }) => from < span.to).map(({ to }) => to));
-        const start = Math.min(...credentials.filter(({ to }) => to > span.from).map(({ from }) => from));
-        return [
-          { from: span.from, to: start },
-          { from: end, to: span.to },
-        ].filter(({ from, to }) => from < to && privateWordsIn(text.slice(from, to), 'text', this.#isKnown).length > 0);
-      };
-      return [
-        ...credentials.filter(({ value }) => !this.#isPublished(value)),
-        ...words.flatMap((span) => (isCovered(span) ? rests(span) : span)).map((span) => valued(span, false)),
-      ];
-    };
-    // A watcher sees new lines of logs for ever.
-    return place.kind === 'log' ? judge() : cached(this.#spans, keyOf(original, place), judge);
-  }
-
-  #occurrences(text: string, { kind }: Place): Span[] {
-    const way = kind === 'name' ? kind : IS_PRINTED.includes(kind) ? 'printed' : 'whole';
-    const find = cached(this.#finders, way, () => {
-      if (way !== 'name') return (way === 'printed' ? printedOccurrences : wholeOccurrences)(this.#repeated);
-      // A name changes only for a password that was put into it.
-      const isPassword = (value: string): boolean =>
-        this.#misplaced.has(value) || (this.found.get(value)!.isCredential && !isIdentifier(value));
-      return wholeOccurrences(new Map([...this.#repeated].filter(([, value]) => isPassword(value))));
-    });
-    return find(withoutPublicPem(text));
-  }
-
-  #replace(text: string, place: Place, standIn: StandIn): string {
-    const own = this.#ownSpans(text, place).filter(({ value }) => place.kind !== 'echo' || this.found.has(value!));
-    const spans = [...own, ...this.#occurrences(text, place)].sort((a, b) => a.from - b.from || b.to - a.to);
-    let [result, done] = ['', 0];
-    for (const { from, to, value: found, encode } of spans) {
-      if (to <= done) continue;
-      const spelling = text.slice(Math.max(from, done), to);
-      const value = this.#repeated.get(found!) ?? found!;
-      const shown = standIn(value, spelling);
-      const encoded = encode && !this.#options.isReal ? encode(shown) : shown;
-      result += text.slice(done, Math.max(from, done)) + (shown === value ? spelling : encoded);
-      done = to;
+  #learnNames(places: readonly Placed[]): void {
+    for (const [text, { kind, isFilledIn }] of places) {
+      if (kind === 'own-name' || (isFilledIn && !this.#options.hidesFilledNames)) this.#names.add(text);
+      if (kind === 'name' || kind === 'own-name') for (const word of text.split(/[\s=!,]+/)) this.#words.add(word);
     }
-    return result + text.slice(done);
+    for (const [text, { kind, key = '' }] of this.places) {
+      if (kind === 'file') for (const part of [key, ...key.split('/')]) this.#words.add(part);
+      if (kind === 'image' && this.#open(() => '')(text, { kind }) === text)
+        for (const word of [text.replace(/@.*/, ''), repositoryOf(text)]) this.#words.add(word);
+    }
   }
-}
 
-/** A log prints a value line by line, and Docker takes the end of `k7$Zq64abc1` for the name of a variable. */
-function fragmentsOf(credential: string): string[] {
-  const lines = credential.split(/\s*\n\s*/).filter((line) => line.length >= 8 && !/[{};]$|^-----/.test(line));
-  const pieces = credential.split(/[$*]/).filter((piece) => /^\w{6,}$/.test(piece) && !isIdentifier(piece));
-  return [...lines, ...pieces].filter((fragment) => fragment !== credential);
-}
+  #learn(text: string, place: Place): void {
+    const value = this.#valueOf(text, place);
+    if (this.#leaves(value, place)) return;
+    const { kind, key, holder = { kind: 'setting', name: '' } } = place;
+    if (key !== undefined && kind === 'value' && this.#options.isShown?.(key)) return;
+    const isQuote = kind === 'quote';
+    const fresh = (): PrivateValue => ({
+      holder,
+      isQuote,
+      isSecret: false,
+      isFile: holder.kind === 'file',
+      keys: new Set(),
+    });
+    const known = cached(this.found, value, fresh);
+    if (known.isQuote && !isQuote) Object.assign(known, fresh());
+    known.isSecret ||= kind === 'secret';
+    if (key !== undefined) known.keys.add(key);
+    if (place.isInEnvFile && key !== undefined) known.variable ??= key;
+  }
 
-/** Returns a rewrite that changes nothing, and lists each text once for each place that it has. */
-function collectInto(list: (readonly [string, Place])[]): Rewrite {
-  const seen = new Set<string>();
-  return (text, place) => {
-    const key = `${place.holder?.name}\0${keyOf(text, place)}`;
-    if (!seen.has(key)) list.push([text, place]);
-    seen.add(key);
-    return text;
-  };
+  /** A template is judged as the value that it was filled in to, and a part of a file as that file. */
+  #valueOf(given: string, { pieces, isPartOfFile, key, holder }: Place): string {
+    const text = given.trim();
+    if (!pieces && !isPartOfFile) return text;
+    const isWhole = ([whole, place]: Placed): boolean => {
+      if (pieces) return (holder?.kind === 'file' || place.key === key) && isFilledFrom(whole, pieces);
+      return nameOf(`/${place.holder?.name}`) === nameOf(`/${holder?.name}`) && whole.includes(text);
+    };
+    if (!pieces && (this.#isPublished(text) || this.#plain.some(([whole]) => whole === text))) return text;
+    return this.#plain.find(isWhole)?.[0] ?? text;
+  }
+
+  /** Says whether a value leaves by itself. */
+  #leaves(value: string, { kind, isFilledIn }: Place): boolean {
+    if (value === '' || PLACEHOLDER.test(value)) return true;
+    if (isFilledIn && this.#options.hidesFilledNames) return this.#written.has(value);
+    if (kind === 'quote' && this.#isNameInLine(value)) return true;
+    if (this.#isName(value)) return kind !== 'secret' || this.#published.some(({ secrets }) => secrets.has(value));
+    if (this.#options.isReal) return false;
+    return this.#isPublished(value) || this.#madeUp.has(value) || isMadeUp(value, (word) => this.#isName(word));
+  }
+
+  #isPublished(value: string): boolean {
+    return this.#published.some(({ values }) => values.has(value));
+  }
+
+  /** Swarm's DNS adds to a service's name, a client adds a port, and a secret is mounted under its name. */
+  #isName(text: string): boolean {
+    return this.#names.has(text) || this.#names.has(text.replace(/^tasks\.|^\/run\/secrets\/|:\d{1,5}$/g, ''));
+  }
+
+  #isNameInLine(word: string): boolean {
+    const isPath = word.includes('/') && word.split('/').every((part) => /^[.~]*$/.test(part) || this.#words.has(part));
+    return (
+      this.#isName(word) ||
+      this.#words.has(word) ||
+      isPath ||
+      /^(\d{1,3}|[.~-]+)$/.test(word) ||
+      this.#published.some(({ words }) => words.has(word))
+    );
+  }
+
+  #isPrintedAnyway(word: string): boolean {
+    if (this.#options.hidesFilledNames && this.found.get(word)?.variable !== undefined && !this.#written.has(word))
+      return PRINTED_WORDS.has(word);
+    const plain = word.toLowerCase();
+    return this.#isNameInLine(word) || this.#isPublished(word) || PRINTED_WORDS.has(plain) || STACK_FIELDS.has(plain);
+  }
 }

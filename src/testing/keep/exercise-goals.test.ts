@@ -29,10 +29,11 @@ beforeAll(async () => {
     'docker service update -d --args redis-server cache',
   ])
     await teacher.type(line, 20);
-  kept = await teacher.keep((draft) => ({
-    ...draft,
-    chapters: draft.chapters.map((chapter) => ({ ...chapter, form: 'exercise' })),
-  }));
+  const { contents } = (await teacher.call({ call: 'read-lecture', run: '' })).lecture!;
+  kept = await teacher.keep(
+    (draft) => ({ ...draft, chapters: draft.chapters.map((chapter) => ({ ...chapter, form: 'exercise' })) }),
+    contents!.flatMap(({ id, text }) => (text === 'Herbst2026qZ' ? [] : id)),
+  );
 });
 
 const triedAt = (index: number) => kept.replay.chapters[index]!.tried!;
@@ -40,7 +41,7 @@ const goalsAt = (index: number): string[] => triedAt(index).goals.map(({ say }) 
 
 test('each setting has a goal, or is listed as unchecked', () => {
   expect(kept.replay.chapters.map(({ tried }) => tried!.fault)).toEqual([null, null, null, null, null]);
-  expect(goalsAt(0)).toContain('cache runs the command `redis-server --requirepass placeholder1`');
+  expect(goalsAt(0)).toContain('cache runs the command `redis-server --requirepass placeholder3`');
   expect(goalsAt(1)).toContain('back has `--attachable`');
   for (const part of [
     '--publish published=53,target=53,protocol=udp,mode=host',
@@ -69,12 +70,12 @@ test('each setting has a goal, or is listed as unchecked', () => {
 });
 
 test.each<[string, number, string, boolean]>([
-  ['with the command', 0, `${CACHE} placeholder1`, true],
-  ['without the program that the image adds', 0, `${CACHE.replace(' redis-server', '')} placeholder1`, true],
+  ['with the command', 0, `${CACHE} placeholder3`, true],
+  ['without the program that the image adds', 0, `${CACHE.replace(' redis-server', '')} placeholder3`, true],
   ['without the command', 0, 'docker service create -d --name cache redis:7', false],
-  ['with another password', 0, `${CACHE} placeholder12`, false],
-  ['with its words in another order', 0, `${CACHE.replace('--requirepass', 'placeholder1')} --requirepass`, false],
-  ['with further words', 0, `${CACHE} placeholder1 --port 7000`, false],
+  ['with another password', 0, `${CACHE} placeholder32`, false],
+  ['with its words in another order', 0, `${CACHE.replace('--requirepass', 'placeholder3')} --requirepass`, false],
+  ['with further words', 0, `${CACHE} placeholder3 --port 7000`, false],
   ['as in class', 3, WEB, true],
   ['with a longer value', 3, WEB.replace('COLOR=blue', 'COLOR=blueish'), false],
   ['with a writable volume', 3, WEB.replace(',readonly', ''), false],

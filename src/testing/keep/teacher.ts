@@ -97,7 +97,10 @@ export class Teacher {
     await this.talk(1);
   }
 
-  async keep(edit = (draft: Draft): Draft => draft, privateValues: boolean | 'needed' = false): Promise<Kept> {
+  async keep(
+    edit = (draft: Draft): Draft => draft,
+    privateValues: boolean | 'needed' | string[] = false,
+  ): Promise<Kept> {
     const lecture = (await this.call({ call: 'read-lecture', run: '', privateValues })).lecture!;
     const draft = edit(draftOf(lecture, 'A lecture'));
     const replay = (await this.call({ call: 'replay-lecture', run: '', plan: planOf(lecture, draft) })).replay!;

@@ -7,8 +7,9 @@ import { parseMove } from '../../course/format/move.ts';
 import { MovePlayer } from '../../course/trials/move-player.ts';
 import { openCluster } from '../../course/trials/open-cluster.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
-import { Placeholders } from '../../stacks/masking/masks.ts';
-import { MaskedWork } from '../../worker/sharing/with-placeholders.ts';
+import { generate } from '../../tooling/generate/built-in-values.ts';
+import { valuesOf } from '../../worker/sharing/masked-work.ts';
+import { expectCurrent } from '../fixtures/expect-current.ts';
 import { platform } from '../fixtures/lesson-player.ts';
 import { longUnless } from '../fixtures/sample.ts';
 import { shippedScenes } from '../talks/shipped.ts';
@@ -16,9 +17,9 @@ import { courseLessons } from './course-files.ts';
 
 const SECONDS_AFTER_STEP = 8;
 
-const replacedIn = (work: ConstructorParameters<typeof MaskedWork>[0]): string[] => [
-  ...new MaskedWork(work, new Placeholders()).names.keys(),
-];
+const replacedIn = (work: Parameters<typeof valuesOf>[0]): string[] => valuesOf(work, undefined).listedIn(work);
+
+test('the built-in values are those of the content', { timeout: 60_000 }, () => expectCurrent(generate()));
 
 test('every scenario', () => {
   expect(scenarios.flatMap((start) => replacedIn({ start, inputs: [] }))).toEqual([]);

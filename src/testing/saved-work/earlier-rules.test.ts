@@ -34,7 +34,7 @@ test('connections that now last end as they did in earlier work, also after it i
     const run = async (command) => (await call({ call: 'run', host: 'node1', command })).result.screen;
     expect(await run('docker service logs shop 2>&1 | grep Bench | cut -c1-6 | sort -u | wc -l')).toMatch(/\b3\b/);
     expect(await run('docker logs slow 2>&1')).not.toContain('GET /');
-    ({ file } = await call({ call: 'share', view: 'overview' }));
+    ({ file } = await call({ call: 'share', view: 'overview', privateValues: true }));
   }
 });
 
@@ -47,7 +47,7 @@ test('programs that cannot start ran in earlier work, and fail once it is contin
   expect((await run(replicas)).trim()).toBe('1/1');
   await run('docker rm -f $(docker ps -q); sleep 40');
   expect((await run(replicas)).trim()).toBe('0/1');
-  const { file } = await call({ call: 'share', view: 'overview' });
+  const { file } = await call({ call: 'share', view: 'overview', privateValues: true });
   expect(await connect()({ call: 'open', moment: { file } })).toMatchObject(EXACT);
 });
 
@@ -123,7 +123,7 @@ test.each<[string, (call: Call) => Promise<unknown>]>([
     'after Undo has cut into its past',
     async (call) => {
       await call({ call: 'fault', fault: { kind: 'power-off', machine: 'node5' } });
-      const { file } = await call({ call: 'share', view: 'overview' });
+      const { file } = await call({ call: 'share', view: 'overview', privateValues: true });
       const session = JSON.parse(file);
       const inputs = session.inputs.filter(({ kind }) => kind !== 'rules');
       await opened(JSON.stringify({ ...session, inputs }), call);
@@ -134,7 +134,7 @@ test.each<[string, (call: Call) => Promise<unknown>]>([
   const call = await opened(OF_1_2_0);
   await move(call);
   expect(await statusDuringStop(call)).toBe('200');
-  const { file, link } = await call({ call: 'share', view: 'overview' });
+  const { file, link } = await call({ call: 'share', view: 'overview', privateValues: true });
   for (const moment of [{ file }, { link }]) expect(await connect()({ call: 'open', moment })).toMatchObject(EXACT);
 });
 

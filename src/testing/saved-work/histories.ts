@@ -185,7 +185,7 @@ export async function recordHistory(call: Call, { name, start, clients, steps }:
       await call({ call: 'fault', fault });
     } else await call({ call: 'fault', fault: step });
   }
-  const { link } = await call({ call: 'share', view: 'orchestration' });
+  const { link } = await call({ call: 'share', view: 'orchestration', privateValues: true });
   return { name, link, visible: visibleState(await snapshot()) };
 }
 

@@ -11,7 +11,7 @@ async function savedAfter(...commands: string[]) {
   await call({ call: 'load', start: 'blank', paused: true });
   for (const command of ['docker swarm init', 'mkdir /srv/books', CREATE, ...commands])
     expect(await call({ call: 'run', host: 'node1', command })).toMatchObject({ result: { exit: 0 } });
-  return decodeLink((await call({ call: 'share', view: 'overview' })).link);
+  return decodeLink((await call({ call: 'share', view: 'overview', privateValues: true })).link);
 }
 
 async function open(saved: unknown) {

@@ -18,7 +18,7 @@ test.each([
     });
     const command = "curl -s -o /dev/null -w '%{http_code}' localhost:8080";
     expect((await call({ call: 'run', host: 'node1', command })).result.screen).toBe('502');
-    ({ file } = await call({ call: 'share', view: 'overview' }));
+    ({ file } = await call({ call: 'share', view: 'overview', privateValues: true }));
     await call({ call: 'look', target: { at: savedAt - 1 } });
     expect((await call({ call: 'snapshot' })).snapshot.inferredCalls).toHaveLength(calls);
   }

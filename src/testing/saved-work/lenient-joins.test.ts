@@ -15,7 +15,7 @@ test('joins that now fail open as they were saved, also after they are saved aga
     const { machines, services } = (await call({ call: 'snapshot' })).snapshot;
     expect(machines.find(({ name }) => name === 'node5').swarm).toBe('active');
     expect(services.find(({ name }) => name === 'a').running).toBe(1);
-    ({ file } = await call({ call: 'share', view: 'overview' }));
+    ({ file } = await call({ call: 'share', view: 'overview', privateValues: true }));
   }
 });
 
@@ -30,6 +30,6 @@ test('joins that now give up keep trying in earlier work, also after it is saved
     });
     const { machines } = (await call({ call: 'snapshot' })).snapshot;
     expect(machines.slice(0, 3).map(({ swarm }) => swarm)).toEqual(['active', 'active', 'pending']);
-    ({ file } = await call({ call: 'share', view: 'overview' }));
+    ({ file } = await call({ call: 'share', view: 'overview', privateValues: true }));
   }
 });

@@ -14,6 +14,6 @@ test('a page that was saved as a stand-in stays one, also after it is saved agai
     });
     const { result } = await call({ call: 'run', host: 'node1', command: 'curl -s localhost:8080' });
     expect(result.screen).toContain('This is a stand-in');
-    ({ file } = await call({ call: 'share', view: 'overview' }));
+    ({ file } = await call({ call: 'share', view: 'overview', privateValues: true }));
   }
 });

@@ -37,7 +37,7 @@ async function written() {
 }
 
 test('a link keeps the nodes and the files of shared storage', async () => {
-  const { link } = await (await written()).call({ call: 'share', view: 'overview' });
+  const { link } = await (await written()).call({ call: 'share', view: 'overview', privateValues: true });
   const call = connect();
   const { failure, replay } = await call({ call: 'open', moment: { link } });
   expect([failure, replay?.match]).toEqual([null, 'exact']);

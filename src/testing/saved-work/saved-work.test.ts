@@ -128,7 +128,7 @@ describe('format 2 on a changed engine', () => {
     perturb(everything);
     const { link, visible } = named(format2, 'branches');
     const { call } = await open(link);
-    const saved = await call({ call: 'share', view: '' });
+    const saved = await call({ call: 'share', view: '', privateValues: true });
     const ends = async (text: string) =>
       (await decodeLink(text)).branches?.map(({ at, outcome }) => [at, outcome?.summary]);
     expect(await ends(saved.link)).toHaveLength(3);
@@ -137,7 +137,7 @@ describe('format 2 on a changed engine', () => {
 
     await call({ call: 'look', target: { at: 12_000_000 } });
     const past = visibleState((await call({ call: 'snapshot' })).snapshot);
-    const again = await open((await call({ call: 'share', view: '' })).link);
+    const again = await open((await call({ call: 'share', view: '', privateValues: true })).link);
     expect(again).toMatchObject({ visible: past, replay: { match: 'exact' } });
   });
 });

@@ -10,7 +10,7 @@ const GENERATORS = [
   'finding-tables',
   'docker-grammar',
   'finding-codes',
-  'built-in-words',
+  'built-in-values',
   'manual-lists',
   'typefaces',
   'symbol-fonts',

@@ -3,11 +3,7 @@ import type { MaskedAs } from '../../protocol/import.ts';
 import { publishedTexts } from '../state/published-texts.ts';
 import { call } from '../state/worker-client.ts';
 
-/** What the texts in `released` print leaves anyway, so it is not replaced. */
-export async function maskPrivateValues<Value>(
-  value: Value,
-  as: MaskedAs,
-  released: readonly unknown[] = [],
-): Promise<Value> {
-  return (await call({ call: 'mask', value, as, published: [...publishedTexts(), ...released] })).value as Value;
+/** `included` has the ids of the values that the user lets leave. */
+export async function maskPrivateValues<Value>(value: Value, as: MaskedAs, included: string[] = []): Promise<Value> {
+  return (await call({ call: 'mask', value, as, included, published: publishedTexts() })).value as Value;
 }

@@ -25,7 +25,7 @@ export const MAX_LINK_LENGTH = 16_000;
 export type SharedSession = { link: string } | { file: string };
 
 interface SheetSharing {
-  add(shared: Shared, keepsValues: boolean): Promise<Shared>;
+  add(shared: Shared, included: string[] | null): Promise<Shared>;
   open(session: SharedSession, sheet: unknown): Promise<boolean>;
 }
 
@@ -127,16 +127,41 @@ export interface Shared {
   file: string;
   at: number;
   hash: string;
-  /** Present if the cluster has private values, or was imported. */
+  /** Present if the cluster has private values. */
   contents?: SharedItem[];
   /** The names of the private values without which the cluster behaves differently. */
   needed?: string[];
+  /** The values in the user's own lab sheet, which leaves with the cluster. */
+  written?: SharedItem[];
+}
+
+export interface ShareOptions {
+  privateValues?: boolean | 'needed';
+  /** The names of further values that may leave, as `contents` has them. */
+  include?: readonly string[];
+}
+
+/** Its result may end up in a log, so the list has no texts. */
+export type ScriptShared = Omit<Shared, 'contents' | 'written'> & { contents?: Omit<SharedItem, 'id' | 'text'>[] };
+
+/** Shares for a script, which gets what it asks for, whatever was chosen in the dialog. */
+export async function shareForScript({ privateValues, include = [] }: ShareOptions = {}): Promise<ScriptShared> {
+  let shared = await shareCurrentState(privateValues === 'needed' ? privateValues : privateValues === true);
+  if (include.length > 0 && privateValues !== true) {
+    const items = shared.contents ?? [];
+    const unknown = include.find((wanted) => !items.some(({ name }) => name === wanted));
+    if (unknown !== undefined) throw new Error(`share: no private value has the name ${unknown}`);
+    shared = await shareCurrentState(
+      items.flatMap(({ id, name, is }) => (is === 'kept' || include.includes(name) ? id : [])),
+    );
+  }
+  const { contents, written: _written, ...rest } = shared;
+  return { ...rest, ...(contents && { contents: contents.map(({ id: _id, text: _text, ...item }) => item) }) };
 }
 
 /** Exports the state that is shown. Placeholders replace private values, unless they are asked for. */
-export async function shareCurrentState(options?: { privateValues?: KeptValues }): Promise<Shared> {
+export async function shareCurrentState(privateValues: KeptValues = false): Promise<Shared> {
   const { view } = useCluster.getState();
-  const privateValues = options?.privateValues === 'needed' ? 'needed' : options?.privateValues === true;
   const { link, file, at, hash, contents, needed } = await call({
     call: 'share',
     view,
@@ -153,5 +178,10 @@ export async function shareCurrentState(options?: { privateValues?: KeptValues }
     ...(contents && { contents }),
     ...(needed && { needed }),
   };
-  return sheets?.add(shared, privateValues === true) ?? shared;
+  return (
+    sheets?.add(
+      shared,
+      privateValues === true ? null : (contents ?? []).flatMap(({ id, is }) => (is === 'kept' ? id : [])),
+    ) ?? shared
+  );
 }

@@ -14,6 +14,7 @@ import { waitForClusterState } from '../state/first-paint.ts';
 import { useKeepDraft } from '../state/keep-draft.ts';
 import { setSaveFailure, showAutosaveNotice, useOpening } from '../state/opening.ts';
 import { askForPersistentStorage } from '../state/persistent-storage.ts';
+import { useSharing } from '../state/sharing-choice.ts';
 import { hasUnsavedWork, protectWork } from '../state/unsaved-work.ts';
 import { call, onCommandRun, onMessage, send, type WorkerConnection } from '../state/worker-client.ts';
 
@@ -37,7 +38,8 @@ export async function startAutosave(link: WorkerConnection): Promise<void> {
   onMessage('history-full', () => showAutosaveNotice({ is: 'history full' }));
   await waitForClusterState(() => useCluster.getState().snapshot !== null);
   useCluster.subscribe(({ view }, before) => view !== before.view && sendSavedView());
-  for (const store of [useActivity, useBookmarks, useClusterOwner, useKeepDraft]) store.subscribe(sendSavedView);
+  for (const store of [useActivity, useBookmarks, useClusterOwner, useKeepDraft, useSharing])
+    store.subscribe(sendSavedView);
   sendSavedView();
   const { kept: isSaved, besideNewer } = await call({ call: 'keep' });
   if (!isSaved) return;
@@ -80,6 +82,7 @@ function currentView(): SavedView {
     title,
     [SAVED_VIEW_KEY]: useCluster.getState().view,
     marks: exportBookmarks(),
+    sharing: useSharing.getState(),
     keepDraft: useKeepDraft.getState().keepDraft,
     student,
     record,

@@ -7,7 +7,7 @@ import { limitExceededBy, scenarioNamed } from '../../content/scenarios/scenario
 import type { Start } from '../../protocol/start.ts';
 import { createScripting, type Scripting } from '../../scripting/scripting.ts';
 import { isSolvingExercise } from '../actions/can-ask-what-if.ts';
-import { type Shared, shareCurrentState } from '../actions/share-link.ts';
+import { type ScriptShared, type ShareOptions, shareForScript } from '../actions/share-link.ts';
 import { seekTo, setBreakpoints, setHidden, showBranch } from '../actions/time-control.ts';
 import { clusterShown } from '../state/cluster-shown.ts';
 import { requestedPlayback, useCluster } from '../state/cluster-store.ts';
@@ -24,7 +24,7 @@ export interface Swarmscope extends Scripting {
   /** Shows the end of a branch. */
   branch(id: number): Promise<void>;
   /** Returns the state that is shown in shareable form. `hash` covers every event so far. */
-  share(options?: { privateValues?: boolean | 'needed' }): Promise<Shared>;
+  share(options?: ShareOptions): Promise<ScriptShared>;
   /** Loads another cluster: a scenario name, `MACHINESxTASKS`, or a scenario object. */
   load(start: string | Start): Promise<void>;
   /** Resolves after the first complete paint, and after the setup of a linked lesson or scene. */
@@ -94,7 +94,7 @@ export function createSwarmscope(): Swarmscope {
       }));
     },
     branch: showBranch,
-    share: shareCurrentState,
+    share: shareForScript,
     async load(start) {
       const known = typeof start === 'string' ? scenarioNamed(start) : start;
       if (!known) throw new Error(limitExceededBy(String(start)) ?? `There is no start named "${String(start)}".`);

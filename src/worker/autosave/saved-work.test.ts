@@ -96,7 +96,7 @@ describe('branches', () => {
       ];
       first.saveView({ marks });
       await run(first, 'docker node ls');
-      const { link, file } = await first.call({ call: 'share', view: 'cluster', marks });
+      const { link, file } = await first.call({ call: 'share', view: 'cluster', marks, privateValues: true });
 
       const { tab, opened } = await reopen(
         disk,

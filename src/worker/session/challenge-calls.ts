@@ -10,6 +10,8 @@ import type { SessionPlatform } from '../platform.ts';
 import { maskRecording } from '../sharing/masked-recording.ts';
 import type { Handler } from './session-context.ts';
 
+export { reviewRecording } from '../sharing/masked-recording.ts';
+
 const byPlatform = new WeakMap<SessionPlatform, Challenges>();
 
 const challengesOf = (platform: SessionPlatform): Challenges =>

@@ -22,7 +22,7 @@ export const read: Handler<'read-lecture'> = async (context, { run, ...privacy }
   const lecture = await unlessCancelled(run, async (isCancelled) => {
     await platform.loadPrograms?.();
     const { session, ...lists } = await maskSession(loaded, whole, privacy, platform);
-    const played = lists.needed && !privacy.privateValues ? whole : session;
+    const played = lists.contents?.some(({ is, isNeeded }) => isNeeded && is === 'replaced') ? whole : session;
     return { ...(await readLecture(session, played, platform, createYield(platform, isCancelled))), ...lists };
   });
   return { lecture };

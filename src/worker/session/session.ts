@@ -37,7 +37,7 @@ import { Pacer } from '../playback/pacer.ts';
 import { PageView } from '../playback/page-view.ts';
 import { Playback } from '../playback/playback.ts';
 import { stepBeat } from '../playback/step-beat.ts';
-import { mask, share } from '../sharing/share.ts';
+import { listValues, mask, share } from '../sharing/share.ts';
 import { ClusterFormer } from './cluster-former.ts';
 import { alignSides, syncFollower } from './comparison.ts';
 import { followRequest } from './follow-request.ts';
@@ -430,6 +430,7 @@ export class Session {
         return { moved: await returnFiles(this.#loaded, files, inPlace) };
       }),
     'prepare-challenge': async (call) => (await loadChallenges()).prepare(this.#context, call),
+    'review-recording': async (call) => (await loadChallenges()).reviewRecording(call),
     'record-challenge': async (call) => (await loadChallenges()).record(this.#context, call),
     'replay-challenge': async (call) => (await loadChallenges()).replay(this.#context, call),
     playtest: async (call) => (await loadPlaytests()).play(this.#context, call),
@@ -474,6 +475,7 @@ export class Session {
       return { deployment: await this.#exclusive(() => deployStack(this.#context, call, reload)) };
     },
     share: (call) => share(this.#loaded, call, this.#platform, this.#current.followed?.place),
+    'list-values': ({ value }) => listValues(value),
     mask: async (call) => ({ value: await mask(this.#loaded, call) }),
     open: (call) => {
       this.#failureTest.stop();

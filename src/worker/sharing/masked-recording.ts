@@ -6,7 +6,7 @@ import type { AnswerOf, PageCall } from '../../protocol/worker-messages.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { Placeholders } from '../../stacks/masking/masks.ts';
-import { PrivateValues } from '../../stacks/masking/private-values.ts';
+import { idOf, itemsOf, valuesOf } from './masked-work.ts';
 import { neededValues } from './needed-values.ts';
 
 export async function maskRecording(
@@ -17,12 +17,13 @@ export async function maskRecording(
   const challenge = call.challenge as Challenge | undefined;
   const session = await decodeLink(whole.link);
   const moment = challenge?.moment && (await decodeLink(challenge.moment));
-  const values = new PrivateValues(session, { published: [call.published, challenge, moment, session.start] });
+  const values = valuesOf(session, [call.published, challenge, moment, session.start]);
+  const listed = values.listedIn(session);
   if (values.found.size === 0) return { recording: whole };
-  const placeholders = new Placeholders();
-  const keeping = async (kept: ReadonlySet<string>): Promise<ChallengeRecording> => ({
+  const standIn = new Placeholders().for(values);
+  const keeping = async (included: ReadonlySet<string>): Promise<ChallengeRecording> => ({
     ...whole,
-    link: await encodeLink(values.mask(session, placeholders.for(values, kept))),
+    link: await encodeLink(values.mask(session, standIn, included)),
   });
   const masked = await keeping(new Set());
   if (!challenge) return { recording: masked };
@@ -31,12 +32,27 @@ export async function maskRecording(
   if (typeof first !== 'string' && first.isSolved && first.match === 'exact') return { recording: masked };
   const earned = await challenges.replay(challenge, whole);
   if (isAsGood(first, earned)) return { recording: masked };
-  const needed = await neededValues([...values.found.keys()], async (kept) =>
-    isAsGood(await challenges.replay(challenge, await keeping(kept)), earned),
+  const needed = await neededValues(listed, async (included) =>
+    isAsGood(await challenges.replay(challenge, await keeping(included)), earned),
   );
-  const names = [...new Set(needed.map((value) => values.found.get(value)!.holder?.name || value))];
-  const isAgreed = names.every((name) => call.keptNames?.includes(name));
-  return isAgreed ? { recording: await keeping(new Set(needed)) } : { recording: null, needed: names };
+  return { recording: await keeping(new Set(needed)) };
+}
+
+/** Lists the private values that a stored recording holds because its grade needs them, and takes out those `withheld`. */
+export async function reviewRecording({
+  link,
+  challenge,
+  published,
+  withheld,
+}: PageCall<'review-recording'>): Promise<AnswerOf<'review-recording'>> {
+  const session = await decodeLink(link);
+  const { moment } = challenge as Partial<Challenge>;
+  const values = valuesOf(session, [published, challenge, moment && (await decodeLink(moment)), session.start]);
+  const listed = values.listedIn(session);
+  const included = new Set(listed.filter((value) => !withheld.includes(idOf(value))));
+  const contents = itemsOf(values, listed, listed, included);
+  if (included.size === listed.length) return { link, contents };
+  return { link: await encodeLink(values.mask(session, new Placeholders().for(values), included)), contents };
 }
 
 function isAsGood(replay: ChallengeReplay | string, earned: ChallengeReplay | string): boolean {

@@ -310,7 +310,7 @@ test('a host that a fault created keeps its files and its network in saved work,
   const { now } = await first.call<'moment'>({ call: 'moment' });
   await first.call({ call: 'advance', seconds: 1 });
   await first.call({ call: 'fault', fault: { kind: 'machine-remove', machine: 'gone' } });
-  const { file } = await first.call<'share'>({ call: 'share', view: 'overview' });
+  const { file } = await first.call<'share'>({ call: 'share', view: 'overview', privateValues: true });
   await second.call({ call: 'open', moment: { file } });
   second.pause();
   expect((await run(second, 'kept', 'cat note')).screen).toBe('mine');

@@ -39,7 +39,7 @@ export async function share(
     ...(whatIf && { whatIf }),
     ...(Object.keys(files).length > 0 && { files }),
   };
-  const { session: own, ...lists } = await maskSession(loaded, whole, call, platform);
+  const { session: own, ...lists } = await maskSession(loaded, whole, { ...call, dropsNotes: true }, platform);
   // The other side of a comparison has been masked by its own session.
   const session = { ...own, ...(compared && { compared }) };
   const linked = withoutNotes(session);
@@ -56,4 +56,8 @@ export async function share(
 
 export async function mask(loaded: LoadedWorld, call: PageCall<'mask'>): Promise<unknown> {
   return (await loadMasking()).maskForExport(loaded, call);
+}
+
+export async function listValues(written: unknown): Promise<AnswerOf<'list-values'>> {
+  return { contents: (await loadMasking()).valuesWrittenIn(written) };
 }

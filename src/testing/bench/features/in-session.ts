@@ -5,7 +5,7 @@ import { createCluster } from '../../../images/clusters.ts';
 import type { SavedSession } from '../../../sandbox/saved/saved-session.ts';
 import { Replayer } from '../../../sandbox/simulation/recording.ts';
 import { processorMs } from '../measurement.ts';
-import { giveLecture, pageSession, SIZES } from './lecture.ts';
+import { giveLecture, OWN_VALUES, pageSession, SIZES } from './lecture.ts';
 
 const CHANGES = [{ name: 'quick', lines: ['docker swarm update --dispatcher-heartbeat 1s'] }];
 
@@ -32,5 +32,9 @@ export async function* inSession(): AsyncGenerator<[string, number]> {
       },
     };
     for (const [name, work] of Object.entries(works)) yield [`${name}: ${size.name}`, await processorMs(work)];
+  }
+  for (const [name, lines] of Object.entries(OWN_VALUES)) {
+    const teacher = await giveLecture(SIZES[0]!, lines);
+    yield [`Share: 30 own values, ${name}`, await processorMs(() => teacher.call({ call: 'share', view: '' }))];
   }
 }

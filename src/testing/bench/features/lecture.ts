@@ -36,13 +36,27 @@ const linesOf = (width: number): string[] => [
 ];
 const TIDYING = ['docker-machine start node4', 'docker service rm web db', 'docker network rm back'];
 
+const times = (count: number, line: (number: number) => string): string[] =>
+  Array.from({ length: count }, (_, at) => line(at + 1));
+const variables = (number: number): string => `-e USER=person${number} -e PASSWORD=Vq7word${number}`;
+
+/** Ten services with three values each. A script is needed, since a placeholder in its place would not run. */
+export const OWN_VALUES: Readonly<Record<string, readonly string[]>> = {
+  'none needed': times(10, (at) => `docker service create -d --name app${at} ${variables(at)} -l note=mine${at} nginx`),
+  'ten needed': times(
+    10,
+    (at) => `docker service create -d --name app${at} ${variables(at)} alpine sh -c 'sleep 9${at}999'`,
+  ),
+};
+
 /** A session that spaces its checkpoints by the clock and keeps a time bar, as the page's worker does. */
 export const pageSession = (): Teacher => new Teacher({ wallNow: () => performance.now(), hasTimeBar: true });
 
-/** Ends two minutes after the loss of a worker. */
-export async function giveLecture({ width, length }: LectureSize): Promise<Teacher> {
+/** Ends two minutes after the loss of a worker. The `first` lines are typed before it. */
+export async function giveLecture({ width, length }: LectureSize, first: readonly string[] = []): Promise<Teacher> {
   const teacher = pageSession();
   await teacher.call({ call: 'load', start: `3+${5 * width - 3}`, clients: 'visitors', paused: true });
+  for (const line of first) await teacher.type(line, 10);
   const lines = Array.from({ length }, (_, round) => [...(round > 0 ? TIDYING : []), ...linesOf(width)]).flat();
   for (const line of lines) await teacher.type(line, TIDYING.includes(line) ? 20 : SECONDS_PER_LINE);
   return teacher;

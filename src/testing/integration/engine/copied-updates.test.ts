@@ -72,7 +72,7 @@ const imagesOf = (running: string[]): string[] => running.map((line) => line.spl
 describe('the copy of a paused update', () => {
   it('stays paused at the same slot, also after reopening, and rolls back without touching the old tasks', async () => {
     const first = await watched(CREATE, MISSING);
-    const { link } = await first.call({ call: 'share', view: 'overview' });
+    const { link } = await first.call({ call: 'share', view: 'overview', privateValues: true });
     const copy = user(connect());
     expect(await copy.call({ call: 'open', moment: { link } })).toMatchObject({ replay: { match: 'exact' } });
     await copy.run('sleep 30');

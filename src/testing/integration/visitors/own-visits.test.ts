@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';
-import { credentialsIn } from '../../../stacks/masking/credentials.ts';
 import { Visited } from '../../fixtures/visited.ts';
 
 const STACK = /```yaml\r?\n(.*?)```/s.exec(readFileSync('docs/visitors.md', 'utf8'))[1];
@@ -72,10 +71,4 @@ it('warns of items that are added, while others are counted', async () => {
   const lines = ['adds: order', 'counts: orders', 'count: v{}'].join('\n          ');
   const { screen } = await deployed(STACK.replace('expect: Thank you', lines));
   expect(screen).toMatch(/adds order, but the visits count only orders/);
-});
-
-it("takes the passwords in a visit's body for private", () => {
-  const text = 'body: user[password]=Rails33abc&pass={Alpha11abc|Beta22abc}&item={book|pen}';
-  const found = credentialsIn(text, { kind: 'value' });
-  expect(found.map(({ from, to }) => text.slice(from, to)).sort()).toEqual(['Alpha11abc', 'Beta22abc', 'Rails33abc']);
 });

@@ -83,8 +83,8 @@ export function reopenHomework(assignment: string): Promise<void> {
 export function startSharingSheets(): void {
   const load = () => retrying(() => import('../../player/sheet/shared-sheet.ts'));
   setSheetSharing({
-    add: async (shared, keepsValues) =>
-      useActivity.getState().activity.kind === 'sheet' ? (await load()).withSheet(shared, keepsValues) : shared,
+    add: async (shared, included) =>
+      useActivity.getState().activity.kind === 'sheet' ? (await load()).withSheet(shared, included) : shared,
     open: async (session, sheet) => (await load()).openSharedSheet(session, sheet),
   });
 }

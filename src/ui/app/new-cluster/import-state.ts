@@ -2,6 +2,7 @@
  * The state and steps of importing a Compose stack in the Open dialog: read a source, choose one of its stacks, review
  * the plan, and open it. A step that returns false has opened nothing yet.
  */
+
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import { type ImportRequest, isOverrideName } from '../../../protocol/import.ts';
@@ -10,6 +11,7 @@ import { applyRequestedView } from '../../actions/requested-view.ts';
 import type { ReadFiles } from '../../components/read-files.ts';
 import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
 import { servedSession } from '../../state/server-connection.ts';
+import { noteLinkedStack } from '../../state/sharing-choice.ts';
 import type { Choices } from './assumption-list.tsx';
 import { fetchStack } from './fetch-stack.ts';
 import { openPlan, readPlan } from './open-plan.ts';
@@ -172,6 +174,7 @@ export async function importLinkedStack(): Promise<void> {
     const plan = await fetchAndReview(addresses, wanted.get('stack_name'), signal);
     if (servedSession() !== null) return showReview(plan);
     await openImport(plan, null);
+    noteLinkedStack();
     return applyRequestedView(search);
   });
 }

@@ -2,17 +2,13 @@
 
 import { writeResult } from '../../../course/grading/result.ts';
 import { slugOf } from '../../../lib/slug.ts';
+import type { SharedItem } from '../../../protocol/import.ts';
 import { downloadText } from '../../components/download.ts';
 import { recordingsStored, recordUnsolved, replayAndSave } from '../../player/homework/graded-challenge.ts';
-import {
-  homeworkProgress,
-  isStepDecided,
-  itemsToHandIn,
-  readableItems,
-  resultIn,
-} from '../../player/homework/homework-items.ts';
+import { homeworkProgress, isStepDecided, readableItems, resultIn } from '../../player/homework/homework-items.ts';
 import { type Homework, homeworkOf, useHomework } from '../../player/homework/homework-store.ts';
 import { assignedItem } from '../../player/play/homework-item.ts';
+import { reviewedItems } from './result-values.ts';
 
 export interface HandInResult {
   file: string;
@@ -20,8 +16,14 @@ export interface HandInResult {
   failure: string | null;
 }
 
-/** Downloads the result as it stands. Resolves to null if the assignment or its student has changed meanwhile. */
-export async function handIn({ assignment: { id: assignmentId }, ...student }: Homework): Promise<HandInResult | null> {
+/**
+ * Downloads the result as it stands, without the private values that the student has `withheld`. Resolves to null if
+ * the assignment or its student has changed meanwhile, and to the values that it holds if they have not all been `seen`.
+ */
+export async function handIn(
+  { assignment: { id: assignmentId }, ...student }: Homework,
+  { seen, withheld }: { seen: readonly SharedItem[]; withheld: string[] },
+): Promise<HandInResult | SharedItem[] | null> {
   // Reads the store again, because the work or the student can change during each `await`.
   const latest = (): Homework | undefined => {
     const homework = homeworkOf(useHomework.getState(), assignmentId);
@@ -35,7 +37,8 @@ export async function handIn({ assignment: { id: assignmentId }, ...student }: H
   const homework = latest();
   if (!homework) return null;
   const { assignment, id, name, formerNames } = homework;
-  const items = itemsToHandIn(homework);
+  const { items, values } = await reviewedItems(homework, withheld);
+  if (values.some((value) => !seen.some((one) => one.id === value.id))) return values;
   const { title } = assignment;
   const { percent } = homeworkProgress(homework).grade;
   const date = new Date().toISOString();

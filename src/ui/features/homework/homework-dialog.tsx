@@ -4,11 +4,13 @@ import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import { BadLesson } from '../../../course/format/markdown/mistake.ts';
+import type { SharedItem } from '../../../protocol/import.ts';
 import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { accentNote, dialogFooter } from '../../components/surfaces.ts';
+import { ValueList } from '../../components/value-list.tsx';
 import { type HomeworkProgress, homeworkProgress, itemsOf } from '../../player/homework/homework-items.ts';
 import { type Homework, homeworkOf, useHomework } from '../../player/homework/homework-store.ts';
 import { originText, pointsText } from '../../player/homework/homework-texts.ts';
@@ -67,15 +69,33 @@ function ScoreFooter(props: { homework: Homework; standing: HomeworkProgress; is
   const { homework, standing, isRenaming } = props;
   const isRecorded = useVisit((visit) => visit.isRecorded);
   const [handedIn, setHandedIn] = useState<HandInResult | 'writing' | null>(null);
+  const [seen, setSeen] = useState<SharedItem[]>([]);
+  const [withheld, setWithheld] = useState<string[]>([]);
+  const idsWithout = (ids: readonly string[]): string[] => seen.flatMap(({ id }) => (ids.includes(id) ? [] : id));
   const { grade, isComplete } = standing;
   const { percent } = grade;
   const downloadResult = async (): Promise<void> => {
     if (handedIn === 'writing') return;
     setHandedIn('writing');
-    setHandedIn(await handIn(homework));
+    const result = await handIn(homework, { seen, withheld });
+    if (Array.isArray(result)) setSeen(result);
+    setHandedIn(Array.isArray(result) ? null : result);
   };
   return (
     <div className={`${dialogFooter} space-y-1.5`}>
+      {seen.length > 0 && (
+        <section aria-label={t`Needed values`} className={`${accentNote} space-y-1.5`}>
+          <p
+            role="status"
+            className="text-small font-[650]"
+          >{t`Your points need these private values. Untick any that must stay here, and press Hand in again.`}</p>
+          <ValueList
+            items={seen}
+            choice={{ included: idsWithout(withheld), onChange: (ids) => setWithheld(idsWithout(ids)) }}
+          />
+          {withheld.length > 0 && <p className="text-small">{t`Without a value, its exercise may earn no points.`}</p>}
+        </section>
+      )}
       <div className="flex items-center gap-3">
         <p className="flex-1 text-large font-[650]">
           {pointsText(grade)} {grade.total > 0 && t`(${percent}%)`}
@@ -100,7 +120,7 @@ function ScoreFooter(props: { homework: Homework; standing: HomeworkProgress; is
       <p className="text-small text-t2">
         {homework.isOnPlatform
           ? platformNote(isRecorded)
-          : t`Hand in downloads a file for your teacher, also if you have not finished. It contains your name, the date, your score and answers, the help that you used, and a recording of each exercise with your commands and the files on its hosts.`}
+          : t`Hand in downloads a file for your teacher, also if you have not finished. It contains your name, the date, your score and answers, the help that you used, and a recording of each exercise with your commands. Placeholders stand in for your own values and files.`}
       </p>
     </div>
   );

@@ -26,6 +26,7 @@ import {
   undoEdit,
   useKeep,
 } from './keep-state.ts';
+import { missingValuesVerdict } from './missing-values.ts';
 import { PrivateValues } from './private-values.tsx';
 import { type Verdict, verdictOf } from './verdict.ts';
 
@@ -111,10 +112,11 @@ export function KeepScreen({ recapOf, onEdit }: Props): JSX.Element {
 }
 
 function Chapters({ draft, actions }: { draft: Draft; actions: number }): JSX.Element {
-  const { selected, replayed, lesson, failure, isStored, isWriting } = useKeep();
+  const { lecture, selected, replayed, lesson, failure, isStored, isWriting } = useKeep();
   const isLost = useUserLessons((state) => state.isLost);
   const chapter = selectedIn(draft, selected)!;
-  const verdict = verdictOf(draft, replayed, lesson, failure);
+  const verdict =
+    missingValuesVerdict(lecture, lesson && replayed?.difference) ?? verdictOf(draft, replayed, lesson, failure);
   const disabled = verdict.is === 'waiting' || verdict.is === 'broken';
   const exits = { lesson: lesson ?? NO_LESSON, isMasked: true, disabled, onUse: storeLesson };
   return (

@@ -196,7 +196,7 @@ async function write(lecture: Lecture, draft: Draft, replayed: Replayed): Promis
     // Keystrokes that come while the worker is busy are masked together.
     await Promise.allSettled([masking]);
     if (!isWanted()) return;
-    masking = maskedDraft(draft, get().privateValues);
+    masking = maskedDraft(lecture, draft, get().privateValues);
     const masked = await masking;
     if (!isWanted()) return;
     const chapters = tickedOf(masked).map((chapter) => [chapter, replayed.chapters.get(chapter.key)!] as const);

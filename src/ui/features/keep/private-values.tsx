@@ -1,20 +1,18 @@
-/** Names the values that placeholders stand for in the lesson, and lets the teacher put them in. */
+/** Lists the values that placeholders stand for in the lesson, and lets the teacher put them in. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { shortList } from '../../../diagnosis/words/wording.ts';
 import { Checkbox } from '../../components/fields.tsx';
+import { ValueChoice } from '../../components/value-list.tsx';
 import { setPrivateValues, useKeep } from './keep-state.ts';
+import { includedIn } from './masked-draft.ts';
 
 export function PrivateValues(): JSX.Element | null {
   const { lecture, privateValues, hasMaskedTexts } = useKeep();
-  if (!lecture || !(lecture.contents || hasMaskedTexts || privateValues)) return null;
-  const replaced = (lecture.contents ?? [])
-    .filter(({ is }) => is !== 'kept' && is !== 'left-out')
-    .map(({ name }) => name);
-  const names = lecture.needed?.join(', ');
+  if (!lecture || !(lecture.contents || hasMaskedTexts || privateValues === true)) return null;
   const hasPlaceholders = privateValues !== true;
+  const included = Array.isArray(privateValues) ? privateValues : includedIn(lecture);
   return (
-    <div className="flex-none space-y-0.5 border-t border-line px-4 py-2 text-small wrap-anywhere">
+    <div className="max-h-[55%] flex-none space-y-0.5 overflow-y-auto border-t border-line px-4 py-2 text-small wrap-anywhere">
       <Checkbox
         className="gap-2 font-[650] phone:min-h-11"
         isNeutral
@@ -23,26 +21,11 @@ export function PrivateValues(): JSX.Element | null {
       >
         {t`Replace private values with placeholders`}
       </Checkbox>
+      {hasMaskedTexts && hasPlaceholders && <p>{t`They are also replaced in the texts that you have written.`}</p>}
       {hasPlaceholders ? (
-        <p translate="no" className="text-t2">
-          {shortList([...new Set(replaced)])}
-        </p>
+        <ValueChoice items={lecture.contents ?? []} included={included} onChange={setPrivateValues} />
       ) : (
         <p className="font-semibold text-danger">{t`Anyone who gets the lesson can read your passwords and keys.`}</p>
-      )}
-      {hasMaskedTexts && hasPlaceholders && <p>{t`They are also replaced in the texts that you have written.`}</p>}
-      {names && hasPlaceholders && (
-        <>
-          <p>{t`The cluster behaves differently with placeholders for: ${names}`}</p>
-          <Checkbox
-            className="gap-2 font-[650] phone:min-h-11"
-            isNeutral
-            checked={privateValues === 'needed'}
-            onChange={(isOn) => setPrivateValues(isOn && 'needed')}
-          >
-            {t`Put these values in the lesson`}
-          </Checkbox>
-        </>
       )}
     </div>
   );

@@ -2,12 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { Button } from '../../components/button.tsx';
-import {
-  keepPrivateValues,
-  type ChallengeNotice as Notice,
-  useChallenge,
-} from '../../player/homework/graded-challenge.ts';
+import { type ChallengeNotice as Notice, useChallenge } from '../../player/homework/graded-challenge.ts';
 import { stepOf, useLesson } from '../../player/store/lesson-store.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -37,17 +32,6 @@ function Reason({ notice }: { notice: Exclude<Notice, { is: 'checking' }> }): JS
     return (
       <p>{t`This does not count: you went back to a time before the exercise began, or the run is too long to be recorded.`}</p>
     );
-  if (notice.is === 'private') {
-    const names = notice.names.join(', ');
-    return (
-      <>
-        <p>{t`This counts only if your result contains these private values: ${names}. If they are real, restart and make some up.`}</p>
-        <Button size="small" className="mr-2" onClick={() => keepPrivateValues(notice.names)}>
-          {t`Put them in my result`}
-        </Button>
-      </>
-    );
-  }
   if (notice.is === 'failed') {
     const { why } = notice;
     return <p>{t`This exercise could not be prepared or checked: ${why}`}</p>;

@@ -10,12 +10,14 @@ import { Dialog } from '../../components/dialog.tsx';
 import { LinkLine } from '../../components/link-line.tsx';
 import { QrFigure } from '../../components/qr-figure.tsx';
 import { dangerNote } from '../../components/surfaces.ts';
+import { WrittenValues } from '../../components/value-list.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { setSessionFailure, useOpening } from '../../state/opening.ts';
 import { urlWithLesson } from '../../state/requested-session.ts';
+import { useSharing } from '../../state/sharing-choice.ts';
 import { Exports } from './exports/exports.tsx';
 import { useRemainingClusterText } from './remaining-cluster.ts';
 import { RescuedFiles } from './rescued-files.tsx';
@@ -45,22 +47,24 @@ function IncidentDialog({ id }: { id: string }) {
 function ClusterDialog() {
   const failure = useOpening((state) => state.sessionFailure);
   const whichCluster = useRemainingClusterText();
-  // The link and file for each choice, or an error message. A choice is absent until its link is ready.
-  const [results, setResults] = useState<ReadonlyMap<KeptValues, Shared | string>>(new Map());
-  const [kept, setKept] = useState<KeptValues>(false);
-  const result = results.get(kept);
-  const isWaiting = result === undefined;
+  const { included } = useSharing();
+  const [sharesAll, setSharesAll] = useState(false);
+  const choice: KeptValues = sharesAll || included;
+  // The link and file for the latest choice that is ready, or an error message.
+  const [result, setResult] = useState<{ choice: KeptValues; shared: Shared | string } | null>(null);
   useEffect(() => {
-    if (!isWaiting) return;
-    void shareCurrentState({ privateValues: kept })
+    let isWanted = true;
+    void shareCurrentState(choice)
       .catch((error: Error) => error.message)
-      .then((made) => setResults((others) => new Map(others).set(kept, others.get(kept) ?? made)));
-  }, [kept, isWaiting]);
-  const masked = results.get(false);
-  // Until another link is ready, the masked one holds its place and cannot be used.
-  const shared = result ?? masked ?? null;
-  const { needed } = typeof masked === 'object' ? masked : { needed: undefined };
-  const contents = typeof shared === 'string' ? undefined : shared?.contents;
+      .then((shared) => isWanted && setResult({ choice, shared }));
+    return () => {
+      isWanted = false;
+    };
+  }, [choice]);
+  // Until another link is ready, the last one holds its place and cannot be used.
+  const isWaiting = result?.choice !== choice;
+  const shared = result?.shared ?? null;
+  const { contents, written } = (typeof shared === 'object' && shared) || {};
   const close = () => {
     closeDialog();
     setSessionFailure('');
@@ -76,11 +80,16 @@ function ClusterDialog() {
         </p>
       )}
       {failure && <RescuedFiles />}
-      {!failure && contents && <SharedContents contents={contents} needed={needed} kept={kept} onChange={setKept} />}
+      {!failure && contents && <SharedContents contents={contents} sharesAll={sharesAll} onChange={setSharesAll} />}
+      {!failure && written && (
+        <WrittenValues items={written}>{t`The lab sheet leaves as it is written, with these values:`}</WrittenValues>
+      )}
       <div inert={isWaiting} className="inert:opacity-50">
         {!failure && typeof shared === 'string' && <p role="alert">{t`This cluster cannot be shared: ${shared}.`}</p>}
         {!failure && shared !== null && typeof shared !== 'string' && <ClusterLink shared={shared} />}
-        {!failure && <Exports shared={typeof shared === 'string' ? null : shared} hasPlaceholders={kept !== true} />}
+        {!failure && (
+          <Exports shared={typeof shared === 'string' ? null : shared} included={sharesAll ? null : included} />
+        )}
       </div>
     </Dialog>
   );
@@ -96,8 +105,7 @@ function ClusterLink({ shared }: { shared: Shared }) {
       <p className="mb-3 text-t2">
         <Trans>
           Anyone who opens this sees the cluster at <b className="font-mono text-t1">{time}</b>, and can rewind or
-          continue from there. The link contains the whole history with its branches and the files in its terminals;
-          nothing is uploaded.
+          continue from there. The link contains the whole history with its branches; nothing is uploaded.
         </Trans>
       </p>
       {isLong ? (

@@ -1,15 +1,14 @@
-/** Masks a lesson's private values, and then shows the dialog of one way to hand it out. */
+/** Shows the dialog of one way to hand out a lesson, with the values that its author has written into it. */
 import { t } from '@lingui/core/macro';
 import { type ComponentType, type JSX, useEffect, useState } from 'react';
-import type { Lesson } from '../../../course/format/lesson.ts';
+import { type Lesson, movesOf } from '../../../course/format/lesson.ts';
 import { lessonFileOf, readLessonFile } from '../../../course/format/lesson-formats.ts';
-import { withoutCredentials } from '../../../course/links/mask-lesson.ts';
-import { maskPrivateValues } from '../../actions/mask-private-values.ts';
+import { parseMove } from '../../../course/format/move.ts';
+import type { SharedItem } from '../../../protocol/import.ts';
 import { Dialog } from '../../components/dialog.tsx';
-import { Checkbox } from '../../components/fields.tsx';
-import { accentNote } from '../../components/surfaces.ts';
+import { WrittenValues } from '../../components/value-list.tsx';
+import { call } from '../../state/worker-client.ts';
 import { Failure } from '../controls/failure.tsx';
-import { PlaytestReport } from '../playtest/playtest-report.tsx';
 import { normalizeLesson } from '../store/user-lessons.ts';
 import { ClassDialog } from './class-dialog.tsx';
 import { EmbedDialog } from './embed-dialog.tsx';
@@ -37,15 +36,12 @@ interface Props {
   onClose(): void;
 }
 
-type Version = Pick<ExitProps, 'lesson' | 'file'>;
-
 export default function ExitDialog({ exit, lesson, isMasked, chapter, onClose }: Props): JSX.Element | null {
   const [file] = useState(() => lessonFileOf(normalizeLesson(lesson)).text);
-  const [versions, setVersions] = useState<Record<'whole' | 'masked', Version> | null>(null);
+  const [read, setRead] = useState<{ lesson: Lesson; values: SharedItem[] } | null>(null);
   const [failure, setFailure] = useState(exit === 'page' ? null : whyNoLinks());
-  const [hasPlaceholders, setPlaceholders] = useState(true);
   useEffect(() => {
-    versionsOf(file, isMasked).then(setVersions, ({ message }: Error) => setFailure(message));
+    withValues(file, isMasked).then(setRead, ({ message }: Error) => setFailure(message));
   }, [file, isMasked]);
   if (failure !== null)
     return (
@@ -53,25 +49,20 @@ export default function ExitDialog({ exit, lesson, isMasked, chapter, onClose }:
         <Failure message={failure} />
       </Dialog>
     );
-  if (!versions) return null;
-  const { whole, masked } = versions;
-  const shared = hasPlaceholders ? masked : whole;
-  const privacy = whole.file !== masked.file && (
-    <div className={`${accentNote} mb-3 space-y-1`}>
-      <Checkbox checked={hasPlaceholders} onChange={setPlaceholders} className="gap-2 font-semibold">
-        {t`Replace private values with placeholders`}
-      </Checkbox>
-      <p className="text-small">{t`The lesson has passwords, or private values of your cluster.`}</p>
-      {hasPlaceholders && <PlaytestReport title={masked.lesson.title} file={masked.file} />}
-    </div>
+  if (!read) return null;
+  const privacy = read.values.length > 0 && (
+    <WrittenValues items={read.values}>{t`The lesson leaves as you have written it, with these values:`}</WrittenValues>
   );
   const Chosen = DIALOGS[exit];
-  const chapters = [chapter ?? 0, chapter ?? shared.lesson.steps.length - 1] as const;
-  return <Chosen {...shared} chapters={chapters} privacy={privacy || null} onClose={onClose} />;
+  const chapters = [chapter ?? 0, chapter ?? read.lesson.steps.length - 1] as const;
+  return <Chosen lesson={read.lesson} file={file} chapters={chapters} privacy={privacy || null} onClose={onClose} />;
 }
 
-async function versionsOf(file: string, isMasked: boolean): Promise<Record<'whole' | 'masked', Version>> {
-  const versionOf = (text: string): Version => ({ lesson: readLessonFile(text, 'own'), file: text });
-  const masked = isMasked ? file : withoutCredentials(await maskPrivateValues(file, 'export'));
-  return { whole: versionOf(file), masked: versionOf(masked) };
+/** Keep has shown its values already, and has masked the others. */
+async function withValues(file: string, isMasked: boolean): Promise<{ lesson: Lesson; values: SharedItem[] }> {
+  const lesson = readLessonFile(file, 'own');
+  const { start, setup = [], steps } = lesson;
+  const moves = [...setup.map(parseMove), ...steps.flatMap(movesOf)].filter(({ kind }) => kind === 'command');
+  const value = isMasked ? [] : [{ start }, ...moves];
+  return { lesson, values: (await call({ call: 'list-values', value })).contents };
 }

@@ -10,7 +10,7 @@ export interface ExitProps {
   file: string;
   /** The chapters to propose. */
   chapters: Chapters;
-  /** The choice about private values. Null if the lesson has none. */
+  /** The list of the lesson's own values. Null if it has none. */
   privacy: ReactNode;
   onClose(): void;
 }

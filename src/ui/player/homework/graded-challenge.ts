@@ -28,8 +28,6 @@ export type ChallengeNotice =
   | { is: 'unconfirmed'; goals: ChallengeReplay['goals']; isFirst: boolean }
   /** The cluster that is shown has no recording of the challenge. */
   | { is: 'unrecorded' }
-  /** The grade depends on these private values, so the run is recorded only if the student lets them leave. */
-  | { is: 'private'; names: readonly string[] }
   | { is: 'failed'; why: string };
 
 export const useChallenge = create<{ notice: ChallengeNotice | null }>()(() => ({ notice: null }));
@@ -63,7 +61,6 @@ export async function openPreparedCluster(
   { assigned, lesson, step }: AssignedChallenge,
   signal: AbortSignal,
 ): Promise<boolean> {
-  agreedNames = [];
   const seed = studentSeed(assigned.assignment, homeworkOf(useHomework.getState(), assigned.assignment)?.name ?? '');
   const open = async (): Promise<string | null> => {
     const challenge = challengeOf(lesson, step);
@@ -75,23 +72,7 @@ export async function openPreparedCluster(
   return why === null;
 }
 
-/** The student has agreed to hand in the private values that were named, for this run. */
-let agreedNames: readonly string[] = [];
-
-export function keepPrivateValues(names: readonly string[]): void {
-  agreedNames = names;
-  const onVerdict = unconfirmed?.onVerdict;
-  unconfirmed = null;
-  notify(null);
-  scheduleRecording();
-  // In paused time, nothing else would look at the goals again.
-  onVerdict?.();
-}
-
-/**
- * Fetches the challenge's recording. Returns null if the cluster that is shown is not the challenge's, and with a
- * notice if the student must first decide about a private value.
- */
+/** Fetches the challenge's recording. Returns null if the cluster that is shown is not the challenge's. */
 async function fetchRecording(
   { assigned, lesson, step }: AssignedChallenge,
   metAt?: Micros,
@@ -104,13 +85,9 @@ async function fetchRecording(
     ...(metAt !== undefined && { metAt }),
     challenge: challengeOf(lesson, step),
     published: publishedTexts(),
-    keptNames: agreedNames,
   } as const;
-  const { recording, needed } = await call(request);
-  if (useCluster.getState().sessionNumber !== sessionNumber) return null;
-  if (needed) notify({ is: 'private', names: needed });
-  else if (useChallenge.getState().notice?.is === 'private') notify(null);
-  return recording;
+  const { recording } = await call(request);
+  return useCluster.getState().sessionNumber === sessionNumber ? recording : null;
 }
 
 /**
@@ -170,7 +147,7 @@ export async function recordUnsolved(): Promise<void> {
 }
 
 /** The latest replay that has not confirmed the goals. The next is due after `wait`, or as soon as the student acts. */
-let unconfirmed: { at: Micros; wait: Micros; commands: number; onVerdict: () => void } | null = null;
+let unconfirmed: { at: Micros; wait: Micros; commands: number } | null = null;
 let commandCount = 0;
 /** Counts the starts and ends of challenges, so that a late replay says nothing about another run. */
 let runCount = 0;
@@ -198,7 +175,7 @@ export function confirmGoals(challenge: AssignedChallenge, areMet: boolean, now:
   if (isTooSoon) return;
   const isFirst = unconfirmed === null;
   const wait = unconfirmed ? 2 * unconfirmed.wait : FIRST_RETRY_DELAY;
-  unconfirmed = { at: now, wait, commands: commandCount, onVerdict };
+  unconfirmed = { at: now, wait, commands: commandCount };
   const run = runCount;
   notify({ is: 'checking' });
   const check = async (): Promise<void> => {
@@ -206,7 +183,7 @@ export function confirmGoals(challenge: AssignedChallenge, areMet: boolean, now:
     if (recording) saveRecording(challenge, recording, false);
     const replay = recording && (await replayAndSave(challenge, recording));
     if (run !== runCount) return;
-    if (useChallenge.getState().notice?.is !== 'private') notify(noticeOf(replay, isFirst));
+    notify(noticeOf(replay, isFirst));
     onVerdict();
   };
   void track(check());

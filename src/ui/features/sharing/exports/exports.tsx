@@ -29,13 +29,13 @@ const VideoDialog = lazyWithRetry(() => import('./video-dialog.tsx'));
 const MAX_EVENTS = 50_000;
 
 /** Replaces the private values in exported data with placeholders. */
-type Mask = <Value>(value: Value, as?: 'export' | 'terminal') => Promise<Value>;
+type Mask = <Value>(value: Value, as?: 'export' | 'terminal' | 'work') => Promise<Value>;
 
 const unmasked: Mask = async (value) => value;
 
-/** `shared` is null if the cluster itself cannot be shared. */
-export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; hasPlaceholders: boolean }): JSX.Element {
-  const mask: Mask = hasPlaceholders ? (value, as = 'export') => maskPrivateValues(value, as) : unmasked;
+/** `shared` is null if the cluster itself cannot be shared. `included` has the ids of the values that leave, or is null for all. */
+export function Exports({ shared, included }: { shared: Shared | null; included: string[] | null }): JSX.Element {
+  const mask: Mask = included ? (value, as = 'export') => maskPrivateValues(value, as, included) : unmasked;
   const [status, setStatus] = useState({ text: '', isBusy: false });
   const [host, setHost] = useState(() => castHosts()[0] ?? '');
   const link = shared && shared.address.length <= MAX_LINK_LENGTH ? shared.address : null;
@@ -63,7 +63,8 @@ export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; ha
     );
   const saveSvg = () => download(`${baseName}.svg`, 'image/svg+xml', () => viewAsSvg(mask));
   const saveEvents = () => download(`${baseName}-events.json`, 'application/json', () => eventLog(mask));
-  const saveScript = () => download(`${baseName}.sh`, 'text/plain', () => realSwarmScript(mask));
+  const saveScript = () =>
+    download(`${baseName}.sh`, 'text/plain', () => realSwarmScript((objects) => mask(objects, 'work')));
   const saveCast = () =>
     download(`${baseName}-${host}.cast`, 'application/x-asciicast', () => terminalCast(host, mask));
   const hosts = castHosts().map((one) => [one, one] as const);

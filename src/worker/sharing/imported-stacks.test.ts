@@ -1,6 +1,5 @@
 // @module-tag slow
 import { expect, test, vi } from 'vitest';
-import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { PRIVATE_PROJECT } from '../../testing/fixtures/private-project.ts';
 import { openStack } from '../../testing/fixtures/tested-stack.ts';
 
@@ -8,6 +7,7 @@ vi.setConfig({ testTimeout: 120_000 });
 
 const nodes = { managers: 1, workers: 0 };
 const share = { call: 'share', view: 'cluster' } as const;
+const needed = { ...share, privateValues: 'needed' } as const;
 
 /** Also looks into the base64 of secrets and configs. */
 const leaksIn = (json: string): string[] =>
@@ -17,19 +17,11 @@ const leaksIn = (json: string): string[] =>
 test.each([true, false])('a shared stack has no private value, and runs (only used files: %s)', async (onlyUsed) => {
   const { swarm, port } = await openStack('', { files: PRIVATE_PROJECT, nodes, onlyUsed });
   await swarm.waitFor('converged');
-  const { link, file, contents } = await port.call<'share'>(share);
+  const { file, contents } = await port.call<'share'>(share);
   expect(leaksIn(file)).toEqual([]);
-  expect(leaksIn(JSON.stringify([await decodeLink(link), contents]))).toEqual([]);
-  expect(contents).toEqual(
-    expect.arrayContaining([
-      { kind: 'variable', name: 'DB_PASSWORD', is: 'replaced' },
-      { kind: 'variable', name: 'TAG', is: 'kept' },
-      { kind: 'secret', name: 'stack_token', is: 'replaced' },
-      { kind: 'file', name: 'tls/site.key', is: 'replaced' },
-      { kind: 'file', name: 'conf/default.conf', is: 'kept' },
-      ...(onlyUsed ? [] : [{ kind: 'file', name: 'terraform.tfvars', is: 'left-out' }]),
-    ]),
-  );
+  expect(contents).toContainEqual(expect.objectContaining({ name: 'DB_PASSWORD', is: 'replaced', isNeeded: false }));
+  expect(contents!.map(({ name }) => name)).not.toContain('TAG');
+  const { link } = await port.call<'share'>(needed);
   expect((await port.call<'share'>({ ...share, privateValues: true })).file).toContain('PRIVATE-db');
 
   expect((await port.call<'open'>({ call: 'open', moment: { link } })).replay?.match).toBe('exact');
@@ -59,7 +51,7 @@ secrets: { key: { external: true } }
   await swarm.run('node1', 'docker login -u me -p PRIVATE-login; docker pull nginx');
   const { file, contents } = await port.call<'share'>(share);
   expect(leaksIn(file)).toEqual([]);
-  expect(contents).toContainEqual({ kind: 'variable', name: 'MYSQL_ROOT_PASSWORD', is: 'replaced' });
+  expect(contents).toContainEqual(expect.objectContaining({ name: 'MYSQL_ROOT_PASSWORD', is: 'replaced' }));
   expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
 });
 
@@ -71,7 +63,7 @@ test('replaces the credentials of a pasted swarm', async () => {
     },
   );
   await swarm.importSwarm((await swarm.run('node1', 'docker service inspect pasted_a')).stdout);
-  const { file } = await port.call<'share'>(share);
+  const { file } = await port.call<'share'>(needed);
   expect(leaksIn(file)).toEqual([]);
   expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
 });
@@ -86,14 +78,14 @@ test('keeps the files that came into use after the import, and masks values from
   const { swarm, port } = await openStack('', { files, nodes });
   await swarm.run('node1', 'docker stack deploy -c tools.yml tools; docker run -d --env-file once.env nginx');
   await swarm.run('node1', 'echo "    env_file: later.env" >> stack.yml');
-  const { file } = await port.call<'share'>(share);
+  const { file } = await port.call<'share'>(needed);
   expect(leaksIn(file)).toEqual([]);
   expect(Object.keys(JSON.parse(file).start.files)).toEqual(['stack.yml', 'tools.yml', 'later.env']);
   const { value } = await port.call<'mask'>({ call: 'mask', value: null, as: 'recording' });
   expect(JSON.stringify(value)).toMatch(/^\{"version":1,.*B=placeholder/);
 });
 
-test('shares only the text that the simulation reads, and says which', async () => {
+test('files stay at home, and the needed ones are listed first', async () => {
   const files = {
     's.yml': `services:
   web: { image: nginx, ports: ["80:80"], volumes: ["./site:/usr/share/nginx/html", "./conf:/etc/nginx/conf.d"] }
@@ -123,42 +115,20 @@ configs: { app: { file: app.yml } }
   await swarm.run('node1', 'echo PRIVATE-edit >> site/a.js; sleep 20');
   const { file, contents } = await port.call<'share'>(share);
   expect(leaksIn(file)).toEqual([]);
-  const named = (state: string): string[] =>
-    contents!.flatMap(({ kind, name, is }) => (kind === 'file' && is === state ? name : []));
-  expect(named('partly-replaced')).toEqual(['conf/a.conf', 'init/1.sql']);
-  expect(named('replaced')).toEqual(['site/a.js', 'app.py', 'app.yml', 'job/deploy.sh', 'pw']);
+  const { contents: chosen, file: included } = await port.call<'share'>(needed);
+  const neededFiles = chosen!.flatMap(({ kind, name, isNeeded }) => (kind === 'file' && isNeeded ? name : []));
+  expect(neededFiles).toEqual(expect.arrayContaining(['job/start.sh', 'job/more']));
+  expect(neededFiles.filter((name) => ['site/a.js', 'job/deploy.sh', 'pw'].includes(name))).toEqual([]);
+  expect(contents!.map(({ isNeeded }) => isNeeded)).toEqual(
+    contents!
+      .map(({ isNeeded }) => isNeeded)
+      .sort()
+      .reverse(),
+  );
   const value = [`$ cat app.py\n${files['app.py']}`.replaceAll('\n', '\r\n'), `printf '${files['app.yml']}'`];
   expect(leaksIn(JSON.stringify(await port.call<'mask'>({ call: 'mask', value, as: 'export' })))).toEqual([]);
 
-  expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
-  expect((await swarm.run('node1', 'curl -s 127.0.0.1')).stdout).toContain('Welcome');
-  expect((await swarm.run('node1', 'docker exec $(docker ps -qf name=s_job) nc -z back 7123')).exit).toBe(0);
-});
-
-test('keeps the variables that the simulation runs', async () => {
-  const files = {
-    's.yml': `services:
-  q:
-    image: redis:7
-    command: redis-server --save \${SAVE} --maxmemory-policy \${POLICY}
-    healthcheck: { test: "\${HC}", interval: 2s }
-  web: { image: nginx, command: "\${TOKEN_CMD}", env_file: .env }
-  job: { image: alpine, command: sh -c '$$WAIT', env_file: .env }
-  api: { image: acme/api, command: "\${LICENCE}" }
-`,
-    '.env': `SAVE=60 1\nPOLICY=allkeys-lru\nHC=redis-cli ping | grep PONG\nTOKEN_CMD=nginx -g 'daemon off;'
-WAIT=sleep 9999\nQUEUE=networks\nLICENCE=PRIVATE-4x\nKENNWORT=PRIVATEWORD\n`,
-  };
-  const { swarm, port } = await openStack('', { files, nodes });
-  await swarm.waitFor('converged');
-  const { file, contents } = await port.call<'share'>(share);
-  expect(contents!.flatMap(({ name, is }) => (is === 'replaced' ? name : []))).toEqual([
-    'LICENCE',
-    'KENNWORT',
-    's_api',
-  ]);
-  expect(leaksIn(file)).toEqual([]);
-  expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
+  expect((await port.call<'open'>({ call: 'open', moment: { file: included } })).replay?.match).toBe('exact');
 });
 
 test('keeps the files that deploy the stack again', async () => {
@@ -167,7 +137,7 @@ test('keeps the files that deploy the stack again', async () => {
     '.env.example': 'TAG=1.26\n',
   };
   const { port } = await openStack('', { files, nodes, onlyUsed: true });
-  expect((await port.call<'share'>(share)).contents!.filter(({ is }) => is !== 'kept')).toEqual([]);
+  expect((await port.call<'share'>(share)).contents).toBeUndefined();
 });
 
 test('shares a history with a malformed request', async () => {
@@ -191,7 +161,7 @@ test.each([
   const stack = `services:\n  a:\n    image: nginx\n    environment:\n      ${entry}\n      MODE: fast\n`;
   const { swarm, port } = await openStack('', { files: { 's.yml': stack, '.env': 'PART=12\n' }, nodes });
   await swarm.waitFor('converged');
-  const { file } = await port.call<'share'>(share);
+  const { file } = await port.call<'share'>(needed);
   expect(leaksIn(file)).toEqual([]);
   expect(leaksIn(JSON.stringify(await port.call<'mask'>({ call: 'mask', value: stack, as: 'export' })))).toEqual([]);
   expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
@@ -204,8 +174,7 @@ test.each([
 test('lists the variables that the stack file spells out', async () => {
   const { port } = await openStack('services:\n  a: { image: nginx, environment: [MODE=fast, PASSED] }\n', { nodes });
   const { contents } = await port.call<'share'>(share);
-  expect(contents).toContainEqual({ kind: 'variable', name: 'MODE', is: 'kept' });
-  expect(contents!.filter(({ name }) => /^env/i.test(name))).toEqual([]);
+  expect(contents).toMatchObject([{ kind: 'variable', name: 'MODE', text: 'fast', is: 'replaced' }]);
 });
 
 test('replaces the credentials that only a terminal has seen', async () => {

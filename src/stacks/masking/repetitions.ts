@@ -1,0 +1,69 @@
+/** Lists the ways in which other texts repeat a private value. */
+import { spellingsOf } from './occurrences.ts';
+import { splitSetting } from './place.ts';
+
+export interface Repeated {
+  value: string;
+  /** The characters at the start of the spelling that are not the value's. */
+  skip: number;
+}
+
+export interface Found {
+  isSecret: boolean;
+  /** It is a part of a value, which only a program's output repeats. */
+  isQuote: boolean;
+  isFile: boolean;
+  /** The variables, labels and options that it is assigned to. */
+  keys: Set<string>;
+}
+
+/** `whole`: files and requests. `printed`: also the lines of a value. `words`: also its single words. */
+export type Reach = 'whole' | 'printed' | 'words';
+
+/** Such a value occurs all over, so it is replaced only in its own place. */
+const isShort = (value: string, isSecret = false): boolean =>
+  value.length < (isSecret ? 3 : 5) || /^\d{1,5}$/.test(value);
+
+/** Returns what each spelling stands for. A known word is never replaced: the gaps would give the value away. */
+export function repetitionsOf(
+  values: Iterable<readonly [string, Found]>,
+  reach: Reach,
+  isKnown: (word: string) => boolean,
+): Map<string, Repeated> {
+  const [wholes, parts] = [new Map<string, Repeated>(), new Map<string, Repeated>()];
+  for (const [value, { isSecret, isQuote, isFile, keys }] of values) {
+    if (isQuote && reach === 'whole') continue;
+    if (!isShort(value, isSecret) && !isKnown(value))
+      for (const spelling of spellingsOf(value)) wholes.set(spelling, { value, skip: 0 });
+    else
+      for (const key of keys)
+        for (const start of ['=', '="', "='", ':', ': ', ': "', '": "', '":"'].map((sign) => key + sign))
+          wholes.set(start + value, { value, skip: start.length });
+    if (reach === 'whole') continue;
+    const lines = value.includes('\n') ? value.split(/\s*\n\s*/).filter(({ length }) => length >= 8) : [];
+    for (const line of lines) if (!isKnown(line)) parts.set(line, { value, skip: 0 });
+    for (const word of reach === 'words' && (isSecret || !isFile) ? value.split(/[\s"'`;|&<>,]+/) : []) {
+      // Of `password=abc`, the key is a name.
+      const skip = splitSetting(word) ? word.indexOf('=') + 1 : 0;
+      const part = word.slice(skip);
+      if (!isShort(part) && !isKnown(part)) parts.set(part, { value, skip: 0 });
+      else if (skip > 0 && part !== '') parts.set(word, { value, skip });
+    }
+  }
+  return new Map([...parts, ...wholes]);
+}
+
+/** A URL's password ends at the last `@` before its host. `db:5432/a@b` has a port. */
+const URL_PASSWORD = /(?<=:\/\/[^\s:/@]{0,200}:)(?!\d+\/)(?:(?!:\/\/)[^\n"]){1,500}?(?=@[^\s@/"]*(?:[\s/"]|$))/g;
+
+/** Rewrites the password of each URL in a text, unless a variable stands there. */
+export function mapUrlPasswords(text: string, map: (password: string) => string): string {
+  if (!text.includes('://')) return text;
+  return text.replace(URL_PASSWORD, (written) => {
+    if (/^(\$\w+|\$\{.*\}|\d+[;\s].*)$/.test(written)) return written;
+    const password =
+      URL.parse(`a://a?p=${written.replace(/[+&#]/g, encodeURIComponent)}`)?.searchParams.get('p') ?? written;
+    const shown = map(password);
+    return shown === password ? written : shown;
+  });
+}
