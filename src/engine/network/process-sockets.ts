@@ -73,10 +73,10 @@ function socketsOf(
   return {
     respond: (connection, response) => fabric.respond(connection, response),
     push: (connection, body) => fabric.push(connection, body),
-    hangUp: (connection) => {
+    hangUp: (connection, side) => {
       const origin = fabric.state.flows.get(connection)?.origin;
       const isClient = origin?.kind === 'container' && origin.machine === machine && origin.container === container;
-      if (isClient) fabric.close(connection);
+      if (isClient && side !== 'server') fabric.close(connection);
       else fabric.hangUp(connection);
     },
     connect: (token, target, request, options: ConnectOptions = {}) =>

@@ -224,9 +224,9 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
     },
     respond: sockets.respond,
     push: sockets.push,
-    hangUp: (connection) => {
+    hangUp: (connection, side) => {
       process.connections = process.connections.filter((one) => one !== connection);
-      sockets.hangUp(connection);
+      sockets.hangUp(connection, side);
     },
     connect: (token, target, request, options) => {
       const connection = sockets.connect(qualified(token), target, markCheck(process, request), options);

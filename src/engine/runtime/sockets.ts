@@ -131,8 +131,8 @@ export interface Sockets {
   respond(connection: number, response: AppResponse): void;
   /** Pushes data on a held connection. The client receives it in `chunk`. */
   push(connection: number, body: string): void;
-  /** Ends a connection, from either side. */
-  hangUp(connection: number): void;
+  /** Ends a connection, from either side. A container that is connected to itself acts as the client, unless it says so. */
+  hangUp(connection: number, side?: 'server'): void;
   /** Opens a connection, sends a request and returns the connection. The result goes to `answer(token, result)`. */
   connect(token: string, target: FlowTarget, request: AppRequest, options?: ConnectOptions): number;
   /** Sends another request on a held connection, to the same task. */

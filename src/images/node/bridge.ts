@@ -21,6 +21,8 @@ export interface Native {
   library(name: string): unknown;
   /** `algorithm` is md5, sha1, sha224, sha256, sha384 or sha512. Text is hashed as UTF-8. */
   hash(algorithm: string, data: Uint8Array | string): Uint8Array;
+  /** Takes `KeySettings` as JSON. */
+  deriveKey(settings: string): Uint8Array;
   /** Runs promise jobs until none is left, or one throws. Nothing else runs them, so the guest owns the event loop. */
   runJobs(): void;
   /** Inspects a promise without handling it. */
@@ -33,6 +35,12 @@ export interface GuestBundle {
   boot: string;
   library: Readonly<Record<string, string>>;
 }
+
+/** The password and the salt are in hexadecimal. */
+export type KeySettings = { password: string; salt: string; length: number } & (
+  | { kind: 'pbkdf2'; algorithm: string; rounds: number }
+  | { kind: 'scrypt'; N: number; r: number; p: number }
+);
 
 /** `globalThis.guest`. These are called without `this`. */
 export interface Guest {
@@ -66,7 +74,10 @@ export interface FileStatus {
 }
 
 /** `protocol` is `text` for databases: `body` then holds the whole message, and the other fields are empty. */
-export type Message = Pick<CallRequest, 'protocol' | 'method' | 'path' | 'host' | 'headers' | 'body'>;
+export type Message = Pick<CallRequest, 'protocol' | 'method' | 'path' | 'host' | 'headers' | 'body' | 'keepAlive'> & {
+  /** Only tests the port. */
+  connectOnly?: true;
+};
 
 /** `status` is 0 in a text protocol. Several values of one header are separated by a newline. */
 export type Reply = Pick<CallAnswer, 'status' | 'headers' | 'body'>;
@@ -123,8 +134,6 @@ export interface HostCalls {
   unlisten(port: number): void;
   /** Answers a `request`, once. */
   respond(connection: number, reply: Reply): void;
-  /** Sends more after `respond`, if the request has `hold`. */
-  push(connection: number, body: string): void;
   /** Drops the connection of a `request`. */
   hangUp(connection: number): void;
 
@@ -187,13 +196,20 @@ export type GuestEvent =
 
 /** The packages that the guest provides. An image that needs another one stays a stand-in. */
 export const PACKAGES: readonly string[] = [
+  'axios',
   'body-parser',
+  'cookie-parser',
   'cors',
   'dotenv',
+  'ejs',
   'escape-html',
   'express',
+  'helmet',
   'ioredis',
+  'morgan',
   'mysql2',
+  'nanoid',
   'pg',
   'redis',
+  'uuid',
 ];

@@ -16,11 +16,8 @@ export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effe
       if (id in run.served) sockets.respond(id, effect[2]);
       if (!run.served[id]) delete run.served[id];
       return;
-    case 'push':
-      if (run.served[id]) sockets.push(id, effect[2]);
-      return;
     case 'hangUp':
-      if (id in run.served) sockets.hangUp(id);
+      if (id in run.served) sockets.hangUp(id, 'server');
       delete run.served[id];
       return;
     case 'connect': {

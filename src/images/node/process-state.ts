@@ -5,11 +5,11 @@ import type { Plan } from './plan.ts';
 
 /** A call that others can notice. It is made when the computation before it has had its time. */
 export type Effect = {
-  [Name in 'respond' | 'push' | 'hangUp' | 'connect' | 'send' | 'close' | 'lookUp' | 'exit']: [
+  [Name in 'respond' | 'hangUp' | 'connect' | 'send' | 'close' | 'lookUp' | 'exit']: [
     Name,
     ...Parameters<HostCalls[Name]>,
   ];
-}['respond' | 'push' | 'hangUp' | 'connect' | 'send' | 'close' | 'lookUp' | 'exit'];
+}['respond' | 'hangUp' | 'connect' | 'send' | 'close' | 'lookUp' | 'exit'];
 
 /** One run of `node`. */
 export interface Run {

@@ -118,7 +118,6 @@ export class Turn {
         run.ports = run.ports.filter((other) => other !== port);
       },
       respond: (...args) => effect(['respond', ...args]),
-      push: (...args) => effect(['push', ...args]),
       hangUp: (...args) => effect(['hangUp', ...args]),
       connect: (...args) => effect(['connect', ...args], INSTRUCTIONS.connect),
       send: (...args) => effect(['send', ...args]),

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, globSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, join } from 'node:path';
-import { BUILT_IN, FROM_NPM, PARTS, REPLACED } from '../../images/node/guest/library.ts';
+import { BUILT_IN, FROM_NPM, PARTS, REPLACED, REPLACED_FILES } from '../../images/node/guest/library.ts';
 import { root } from '../ensure.mjs';
 
 const GUEST = join(root, 'src/images/node/guest');
@@ -30,8 +30,16 @@ const guestModules = {
     if (id.startsWith(ENTRY)) return `export { default } from ${JSON.stringify(located(id.slice(ENTRY.length)))};`;
     if (id.startsWith(LACKING))
       return `module.exports = require(${JSON.stringify(located('./gaps.ts'))}).missing('${id.slice(LACKING.length)}');`;
+    const inPackage = id.replaceAll('\\', '/').replace(/.*node_modules\//, '');
+    if (REPLACED_FILES[inPackage]) {
+      const file = JSON.stringify(located(REPLACED_FILES[inPackage]));
+      return `export * from ${file}; export { default } from ${file};`;
+    }
+    // A template engine is a package of the program, which must be installed.
+    if (/^express4?\/lib\/view\.js$/.test(inPackage))
+      return readFileSync(id, 'utf8').replace('require(mod)', "require('module').createRequire(process.argv[1])(mod)");
     // Express reads this whole table when it starts, but can only use the types that have an extension or a charset.
-    if (/mime-db[\\/]db\.json$/.test(id)) {
+    if (inPackage === 'mime-db/db.json') {
       const types = Object.entries(JSON.parse(readFileSync(id, 'utf8')));
       const used = types.filter(([, { extensions, charset }]) => extensions || charset);
       return JSON.stringify(Object.fromEntries(used.map(([type, { compressible, ...rest }]) => [type, rest])));

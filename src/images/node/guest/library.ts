@@ -37,20 +37,27 @@ export const BUILT_IN: Readonly<Record<string, string>> = {
 
 /** `NAME@N` serves the versions up to N. */
 export const FROM_NPM: Readonly<Record<string, string>> = {
+  axios: 'axios',
   'body-parser': 'body-parser',
   'body-parser@1': './packages/body-parser-1.ts',
+  'cookie-parser': 'cookie-parser',
   cors: 'cors',
   dotenv: 'dotenv',
-  'dotenv@16': './packages/dotenv-16.ts',
   'dotenv/config': 'dotenv/config',
+  'dotenv@16': './packages/dotenv-16.ts',
+  ejs: 'ejs',
   'escape-html': 'escape-html',
   express: 'express',
   'express@4': 'express4',
+  helmet: 'helmet',
   ioredis: './clients/ioredis.ts',
+  morgan: 'morgan',
   mysql2: './clients/mysql2.ts',
   'mysql2/promise': './clients/mysql2-promise.ts',
+  nanoid: './packages/nanoid.ts',
   pg: './clients/pg.ts',
   redis: './clients/redis.ts',
+  uuid: './packages/uuid.ts',
 };
 
 /** Parts of the above and of the globals, which are too large to compile for every program. */
@@ -74,5 +81,12 @@ export const REPLACED: Readonly<Record<string, string>> = {
   diagnostics_channel: './packages/absent.cjs',
   'supports-color': './packages/absent.cjs',
   'abort-controller': './packages/absent.cjs',
+  'form-data': './packages/absent.cjs',
   'process/': 'process',
+};
+
+/** The files of packages that a file of this folder replaces. */
+export const REPLACED_FILES: Readonly<Record<string, string>> = {
+  'axios/lib/adapters/fetch.js': './packages/axios-adapter.ts',
+  'axios/lib/adapters/http.js': './packages/axios-adapter.ts',
 };

@@ -9,7 +9,16 @@ const upTo = (most: number) => v.pipe(v.number(), v.minValue(0), v.maxValue(most
 const port = v.pipe(upTo(65_535), v.integer());
 const delay = upTo(Number.MAX_SAFE_INTEGER / 1e4);
 const content = { headers: v.record(text, text), body: text };
-const message = v.object({ protocol: v.picklist(['http', 'text']), method: text, path: text, host: text, ...content });
+const mark = v.optional(v.literal(true));
+const message = v.object({
+  protocol: v.picklist(['http', 'text']),
+  method: text,
+  path: text,
+  host: text,
+  ...content,
+  keepAlive: mark,
+  connectOnly: mark,
+});
 const settings = v.object({ hold: v.optional(flag), timeoutMs: v.optional(delay), tls: v.optional(flag) });
 const none = v.tuple([]);
 
@@ -34,7 +43,6 @@ const ARGUMENTS: { [Name in keyof HostCalls]: v.GenericSchema<unknown, Parameter
   listen: v.tuple([port, flag]),
   unlisten: v.tuple([port]),
   respond: v.tuple([whole, v.object({ status: upTo(999), ...content })]),
-  push: v.tuple([whole, text]),
   hangUp: v.tuple([whole]),
   connect: v.tuple([whole, text, port, message, settings]),
   send: v.tuple([whole, message]),

@@ -3,6 +3,7 @@ import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import type { GuestBundle, GuestEvent, HostCalls } from '../bridge.ts';
 import { checkedArguments } from './call-arguments.ts';
+import { deriveKey } from './derive-key.ts';
 import { PAGE_BYTES, type Pages, pagesOf, writePages } from './pages.ts';
 import { QuickJs, type Value } from './quickjs.ts';
 
@@ -28,7 +29,17 @@ const WASM_PAGE_BYTES = 65_536;
 const INSTRUCTIONS = { call: 200, byte: 2 };
 
 const HASHES = new Map(Object.entries({ md5, sha1, sha224, sha256, sha384, sha512 }));
-const NATIVE = ['call', 'evaluate', 'evaluateModule', 'library', 'hash', 'runJobs', 'promiseState', 'promiseResult'];
+const NATIVE = [
+  'call',
+  'evaluate',
+  'evaluateModule',
+  'library',
+  'hash',
+  'deriveKey',
+  'runJobs',
+  'promiseState',
+  'promiseResult',
+];
 const ENTRIES = ['deliver', 'resolveModule', 'loadModule', 'rejected'] as const;
 
 /** Unwinds QuickJS. */
@@ -203,6 +214,13 @@ export class Machine {
         const bytes = js.bytesOf(second);
         this.charge(INSTRUCTIONS.byte * bytes.length);
         return js.newBytes(HASHES.get(js.textOf(first))!(bytes));
+      }
+      case 'deriveKey': {
+        const charge = (instructions: number): boolean => {
+          this.charge(instructions);
+          return exports.fuel.value >= 0;
+        };
+        return js.newBytes(deriveKey(js.textOf(first), HASHES, charge));
       }
       case 'promiseState':
         return js.newString(['pending', 'fulfilled', 'rejected'][exports.qjs_promise_state(first)] ?? 'pending');

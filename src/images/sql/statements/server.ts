@@ -110,10 +110,13 @@ function changeDatabase(session: Session, [, verb = '', lenient, name = '']: Reg
     const mysql = `1007 (HY000): Can't create database '${name}'; database exists`;
     throw isCreate ? new SqlError('42P04', `database "${name}" already exists`, mysql) : unknownDatabase(name);
   }
+  const isNew = isCreate && !data.databases.includes(name);
   if (!isCreate && !session.isLenient)
     for (const { id, database } of allTables(session)) if (database === name) define(session, id, null);
   data.databases = [...data.databases.filter((other) => other !== name), ...(isCreate ? [name] : [])];
-  return done(`${verb.toUpperCase()} DATABASE`);
+  // MySQL counts a new database as an affected row.
+  const count = isNew && isMysql(session) && !session.isLenient ? ' 1' : '';
+  return done(`${verb.toUpperCase()} DATABASE${count}`);
 }
 
 function limitPrivileges({ script: { notes } }: Session, [, verb = '']: RegExpExecArray): SqlResult {

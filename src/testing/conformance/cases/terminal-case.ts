@@ -38,12 +38,14 @@ export async function playCase(testCase: TerminalCase, print?: (text: string) =>
 
 async function writeFiles(swarm: Swarm, { files = {}, steps }: TerminalCase): Promise<void> {
   for (const host of new Set(steps.flatMap((step) => ('on' in step ? [step.on] : []))))
-    for (const [name, text] of Object.entries(files)) {
-      const encoded = Buffer.from(text).toString('base64');
-      const command = `mkdir -p "$(dirname '${name}')" && echo '${encoded}' | base64 -d > '${name}'`;
-      const { exit, screen } = await swarm.run(host, command);
-      if (exit !== 0) throw new Error(`cannot write ${name} on ${host}: ${screen}`);
-    }
+    for (const [name, text] of Object.entries(files)) await writeFile(swarm, host, name, text);
+}
+
+export async function writeFile(swarm: Swarm, host: string, name: string, text: string): Promise<void> {
+  const encoded = Buffer.from(text).toString('base64');
+  const command = `mkdir -p "$(dirname '${name}')" && echo '${encoded}' | base64 -d > '${name}'`;
+  const { exit, screen } = await swarm.run(host, command);
+  if (exit !== 0) throw new Error(`cannot write ${name} on ${host}: ${screen}`);
 }
 
 export async function playStep(swarm: Swarm, step: CaseStep, print?: (text: string) => void): Promise<string | null> {

@@ -48,11 +48,15 @@ function optionsOf(args: readonly unknown[]): Options {
 }
 
 class ReplyError extends Error {
-  override name = 'ReplyError';
+  override get name(): string {
+    return 'ReplyError';
+  }
 }
 
 class MaxRetriesPerRequestError extends Error {
-  override name = 'MaxRetriesPerRequestError';
+  override get name(): string {
+    return 'MaxRetriesPerRequestError';
+  }
 }
 
 const CLOSED = 'Connection is closed.';

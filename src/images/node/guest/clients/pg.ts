@@ -295,7 +295,8 @@ class Pool extends EventEmitter {
         if (!client) return done(refusal);
         const finish: Callback<Answer> = (error, result) => {
           client.release(error);
-          done(error, result);
+          // Unlike a client, a pool reports no error as undefined.
+          done(error ?? (undefined as never), result);
         };
         try {
           client.query(query, values, finish);

@@ -1,5 +1,7 @@
 /** Makes QuickJS's errors read like V8's: a first line with the message, V8's words, and only the program's own frames. */
 
+import { inV8Words } from './v8-words.ts';
+
 /** The program's files that have been compiled, and by how many columns we have shifted their first lines. */
 export const sources = new Map<string, { text: string; shift: number }>();
 
@@ -21,30 +23,14 @@ function lineAt({ file, line }: Place): string {
   return sources.get(file)?.text.split(/\r?\n/, line)[line - 1] ?? '';
 }
 
-/** QuickJS does not say what is not a function, so this finds the name in the line. It gives up on several calls. */
-function calleeAt(place: Place): string | undefined {
-  const line = lineAt(place);
-  const calls = [...line.matchAll(/([\w$]+(?:\??\.[\w$]+)*)\s*\(/g)];
-  const at = place.column - 1;
-  return calls.findLast(({ index, 0: text }) => index <= at && at <= index + text.length)?.[1];
-}
-
-function inV8Words(message: string, place: Place | null): string {
-  if (message === 'not a function') return `${(place && calleeAt(place)) ?? 'The value'} is not a function`;
-  return message
-    .replace(/^cannot read property ('.*') of (null|undefined)$/, 'Cannot read properties of $2 (reading $1)')
-    .replace(/^cannot set property ('.*') of (null|undefined)$/, 'Cannot set properties of $2 (setting $1)')
-    .replace(/^(\S+) is not initialized$/, "Cannot access '$1' before initialization")
-    .replace(/^unexpected token in expression: ''$/, 'Unexpected end of input')
-    .replace(/^unexpected token in expression: /, 'Unexpected token ')
-    .replace(/^circular reference$/, 'Converting circular structure to JSON');
-}
-
 Error.stackTraceLimit = 16;
 
 Error.prepareStackTrace = (error, sites) => {
-  if (error instanceof TypeError || error instanceof ReferenceError || error instanceof SyntaxError)
-    error.message = inV8Words(error.message, sites[0] ? placeOf(sites[0]) : null);
+  if (error instanceof TypeError || error instanceof ReferenceError || error instanceof SyntaxError) {
+    const place = sites[0] && placeOf(sites[0]);
+    const message = inV8Words(String(error.message), place ? lineAt(place) : '', (place?.column ?? 0) - 1);
+    if (message !== String(error.message)) error.message = message;
+  }
   let frames = '';
   for (const site of sites) {
     const place = placeOf(site);

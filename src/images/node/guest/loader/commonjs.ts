@@ -4,6 +4,7 @@ import { dirname, extname, resolve } from 'node:path';
 import { coded, wrongType } from '../core/errors.ts';
 import { native, started } from '../core/host.ts';
 import { sources } from '../core/stack-traces.ts';
+import { reword } from '../core/v8-words.ts';
 import { gap } from '../gaps.ts';
 import { findFile, findProvided, isPath, loadProvided, nearestManifest, readSource } from './resolve.ts';
 
@@ -108,9 +109,8 @@ function run(module: Module, text: string): void {
     wrapper = compile(filename, text);
   } catch (error) {
     if (!(error instanceof SyntaxError) || !IMPORT_OR_EXPORT.test(text)) throw error;
-    const message = 'Cannot use import statement outside a module';
     process.emitWarning('To load an ES module, set "type": "module" in the package.json or use the .mjs extension.');
-    throw Object.assign(error, { stack: error.stack?.replace(error.message, message), message });
+    throw reword(error, 'Cannot use import statement outside a module');
   }
   wrapper.call(exports, exports, requireFor(module), module, filename, path);
 }

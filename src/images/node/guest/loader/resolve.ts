@@ -13,6 +13,9 @@ export interface Manifest {
   main?: string;
 }
 
+/** Without `node:`, these are packages. */
+const NEEDS_PREFIX = /^(ffi|quic|sea|sqlite|test)\b/;
+
 export function readSource(path: string): string {
   const file = call('readFile', path);
   if (file.error) return library<typeof import('node:fs')>('fs').readFileSync(path, 'utf8');
@@ -65,7 +68,7 @@ export function majorOf(range: string): number {
 /** Returns `node:NAME` or `npm:ENTRY`, or nothing if no such package is installed for the code in that folder. */
 export function findProvided(specifier: string, folder: string): string | undefined {
   const builtIn = specifier.replace(/^node:/, '');
-  if (isRealModule(builtIn)) return `node:${builtIn}`;
+  if (isRealModule(builtIn) && !NEEDS_PREFIX.test(specifier)) return `node:${builtIn}`;
   if (builtIn !== specifier) throw coded('ERR_UNKNOWN_BUILTIN_MODULE', `No such built-in module: ${specifier}`);
   if (specifier.startsWith('#')) gap('the field "imports" of package.json');
   const name = packageOf(specifier);

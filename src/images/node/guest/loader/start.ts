@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { call, handlers, native, started } from '../core/host.ts';
 import { defineLazily } from '../core/lazy.ts';
 import { forgetRejections, lifecycle } from '../core/loop.ts';
+import { reword } from '../core/v8-words.ts';
 import output from '../modules/console.ts';
 import { formatOf, hasModuleSyntax, loadFile, newModule, notFound, prepared, requireFor } from './commonjs.ts';
 import { importFile, moduleSource } from './es-modules.ts';
@@ -33,9 +34,18 @@ function readEnvFiles(): void {
     process.loadEnvFile(path);
 }
 
+/** The commonest error in an ES module is a name that only CommonJS has. */
+function explainScope(error: unknown): void {
+  if (!(error instanceof ReferenceError)) return;
+  const name = /^(require|module|exports|__filename|__dirname) is not defined$/.exec(error.message)?.[1];
+  const advice = name === 'require' ? ', you can use import instead' : '';
+  if (name) reword(error, `${error.message} in ES module scope${advice}`);
+}
+
 function awaitMain(evaluation: Promise<unknown>): void {
   evaluation.catch((error) => {
     forgetRejections(error);
+    explainScope(error);
     lifecycle.uncaught(error);
   });
   const { exit } = lifecycle;
@@ -63,6 +73,7 @@ handlers.start = (start) => {
   const { main } = start;
   process.argv.push(...('file' in main ? [main.file] : []), ...start.args);
   readEnvFiles();
+  if (!/^((Etc\/)?(UTC|GMT)0?)?$/.test(process.env.TZ ?? '')) call('gap', `The time zone ${process.env.TZ}`);
   const module = newModule(join(start.cwd, EVAL), null);
   const require = requireFor(module);
   for (const name of [...valuesOf('--require'), ...valuesOf('--import')]) require(name);

@@ -1,5 +1,6 @@
 /** `node:crypto`: hashes and chance. The chance is the engine's, so it repeats with the seed. */
 
+import type { ScryptOptions } from 'node:crypto';
 import { coded, wrongType } from '../core/errors.ts';
 import { call, native } from '../core/host.ts';
 import { fillGaps, gap, missing } from '../gaps.ts';
@@ -16,6 +17,8 @@ const BLOCK_BYTES: Readonly<Record<string, number>> = {
   sha384: 128,
   sha512: 128,
 };
+
+const SCRYPT_BYTES = 32 * 2 ** 20;
 
 function algorithmOf(name: string): string {
   const algorithm = String(name).toLowerCase().replace('-', '');
@@ -69,6 +72,33 @@ function createHmac(name: string, secret: Data): Hash {
   return new Hash((parts) => digestOf(algorithm, [padded(0x5c), digestOf(algorithm, [padded(0x36), ...parts])]));
 }
 
+function positive(value: number, name: string): number {
+  if (typeof value !== 'number') throw wrongType(name, 'of type number', value);
+  if (Number.isSafeInteger(value) && value > 0) return value;
+  throw coded('ERR_OUT_OF_RANGE', `The value of "${name}" is out of range. Received ${value}`, RangeError);
+}
+
+function derived(password: Data, salt: Data, length: number, method: object): Buffer {
+  const secret = { password: bytesOf(password, 'password').toHex(), salt: bytesOf(salt, 'salt').toHex() };
+  return bufferOf(native.deriveKey(JSON.stringify({ ...secret, length: positive(length, 'keylen'), ...method })));
+}
+
+function pbkdf2Sync(password: Data, salt: Data, rounds: number, length: number, name: string): Buffer {
+  const method = { kind: 'pbkdf2', algorithm: algorithmOf(name), rounds: positive(rounds, 'iterations') };
+  return derived(password, salt, length, method);
+}
+
+function scryptSync(password: Data, salt: Data, length: number, options: ScryptOptions = {}): Buffer {
+  const N = positive(options.N ?? options.cost ?? 16_384, 'N');
+  const r = positive(options.r ?? options.blockSize ?? 8, 'r');
+  const p = positive(options.p ?? options.parallelization ?? 1, 'p');
+  const bytes = 128 * r * (N + p + 2);
+  if (N < 2 || !Number.isInteger(Math.log2(N)) || bytes > (options.maxmem ?? SCRYPT_BYTES))
+    throw coded('ERR_CRYPTO_INVALID_SCRYPT_PARAMS', 'Invalid scrypt params', RangeError);
+  if (bytes > SCRYPT_BYTES) gap('crypto.scrypt with more than 32 MB');
+  return derived(password, salt, length, { kind: 'scrypt', N, r, p });
+}
+
 function randomBytes(size: number): Buffer {
   if (typeof size !== 'number') throw wrongType('size', 'of type number', size);
   return bufferOf(Uint8Array.fromHex(call('randomBytes', Math.floor(size))));
@@ -102,6 +132,10 @@ export default {
   hash: (name: string, data: Data, encoding: BufferEncoding = 'hex') => createHash(name).update(data).digest(encoding),
   randomBytes: withOptionalCallback(randomBytes),
   randomInt: withOptionalCallback(randomInt),
+  pbkdf2: withCallback(pbkdf2Sync),
+  pbkdf2Sync,
+  scrypt: withCallback(scryptSync),
+  scryptSync,
   randomUUID,
   randomFillSync: getRandomValues,
   getRandomValues,

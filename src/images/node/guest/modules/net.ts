@@ -1,4 +1,6 @@
-/** `node:net`, without sockets: the simulation's connections carry whole messages, and no stream of bytes. */
+/** `node:net`, without data: the simulation's connections carry whole messages, and no stream of bytes. */
+
+import { Socket } from './probe-socket.ts';
 
 const isIPv4 = (text: string): boolean => /^((25[0-5]|(2[0-4]|1\d|[1-9])?\d)(\.(?!$)|$)){4}$/.test(text);
 
@@ -10,4 +12,13 @@ function isIPv6(text: string): boolean {
   return isComplete && groups.every((group) => /^[\da-f]{1,4}$/i.test(group));
 }
 
-export default { isIPv4, isIPv6, isIP: (text: string): number => (isIPv4(text) ? 4 : isIPv6(text) ? 6 : 0) };
+const connect = (...args: unknown[]): Socket => new Socket().connect(...args);
+
+export default {
+  Socket,
+  connect,
+  createConnection: connect,
+  isIPv4,
+  isIPv6,
+  isIP: (text: string): number => (isIPv4(text) ? 4 : isIPv6(text) ? 6 : 0),
+};

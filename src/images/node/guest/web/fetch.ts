@@ -1,15 +1,12 @@
-/** `fetch`. Simplified: each request has a connection of its own, where Node.js would keep one for four seconds. */
-
 import { parse } from 'node:url';
 import type { Reply } from '../../bridge.ts';
-import { Connection } from '../connection.ts';
 import { coded } from '../core/errors.ts';
-import { encodeUtf8, utf8Characters } from '../modules/bytes.ts';
+import { encodeUtf8 } from '../modules/bytes.ts';
+import { exchange } from '../modules/http/exchange.ts';
 import { STATUS_CODES } from '../modules/http/status-codes.ts';
 import { Headers, Request, type RequestInit, Response, TEXT } from './messages.ts';
 
 const MOST_REDIRECTS = 20;
-const HEADERS_TIMEOUT_MS = 300_000;
 const REDIRECTS = [301, 302, 303, 307, 308];
 const DEFAULT_HEADERS = { accept: '*/*', 'accept-language': '*', 'sec-fetch-mode': 'cors', 'user-agent': 'node' };
 
@@ -26,19 +23,17 @@ function normalized(url: string): string {
   }
 }
 
-function exchange(request: Request, url: string): Promise<Reply> {
+function send(request: Request, url: string): Promise<Reply> {
   const { protocol, host, hostname, port, path } = parse(url);
   const { method, signal } = request;
   if (protocol !== 'http:' && protocol !== 'https:') throw failed(new Error('unknown scheme'));
   signal?.throwIfAborted();
   const tls = protocol === 'https:';
-  const body = request[TEXT] ?? '';
-  const length = body !== '' && { 'content-length': String(utf8Characters(body).length) };
-  const headers = { ...DEFAULT_HEADERS, ...Object.fromEntries(request.headers), ...length };
-  const message = { protocol: 'http' as const, method, path: path!, host: host!, headers, body };
+  const origin = { host: hostname!, port: Number(port ?? (tls ? 443 : 80)), tls };
+  const headers = { ...DEFAULT_HEADERS, ...Object.fromEntries(request.headers) };
+  const message = { method, path: path!, host: host!, headers, body: request[TEXT] ?? '' };
   const { promise, resolve, reject } = Promise.withResolvers<Reply>();
-  const settings = { tls, timeoutMs: HEADERS_TIMEOUT_MS };
-  const connection = new Connection(hostname!, Number(port ?? (tls ? 443 : 80)), message, settings, {
+  const cancel = exchange(origin, message, {
     answer: resolve,
     error: (error) =>
       reject(
@@ -47,7 +42,7 @@ function exchange(request: Request, url: string): Promise<Reply> {
   });
   if (!signal) return promise;
   const abort = (): void => {
-    connection.close();
+    cancel();
     reject(signal.reason);
   };
   signal.addEventListener('abort', abort);
@@ -58,7 +53,7 @@ async function fetch(input: unknown, init?: RequestInit): Promise<Response> {
   let request = new Request(input, init);
   for (let redirects = 0; redirects <= MOST_REDIRECTS; redirects++) {
     const url = normalized(request.url);
-    const { status, headers: sent, body } = await exchange(request, url);
+    const { status, headers: sent, body } = await send(request, url);
     const headers = new Headers();
     for (const name in sent) for (const value of sent[name]!.split('\n')) headers.append(name, value);
     const location = REDIRECTS.includes(status) && request.redirect !== 'manual' ? headers.get('location') : null;

@@ -31,6 +31,16 @@ function refuse(options: object, method: string): void {
   for (const name of Object.keys(options)) gap(`the option ${name} of ${method}`);
 }
 
+const MONTHS = 'January February March April May June July August September October November December'.split(' ');
+const WEEKDAYS = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
+
+function dateInWords(date: Date, { weekday, year, month, day, ...others }: Intl.DateTimeFormatOptions): string {
+  refuse(others, 'toLocaleDateString');
+  if (year !== 'numeric' || day !== 'numeric' || (weekday ?? 'long') !== 'long') gap('this format of a date');
+  const start = weekday ? `${WEEKDAYS[date.getUTCDay()]}, ` : '';
+  return `${start}${MONTHS[date.getUTCMonth()]} ${date.getUTCDate()}, ${date.getUTCFullYear()}`;
+}
+
 function formatDate(
   date: Date,
   parts: 'date' | 'time' | 'both',
@@ -38,9 +48,10 @@ function formatDate(
   { timeZone = 'UTC', hour12: wanted, ...others }: Intl.DateTimeFormatOptions = {},
 ): string {
   if (Number.isNaN(date.getTime())) return 'Invalid Date';
-  refuse(others, 'toLocaleString');
   if (timeZone !== 'UTC') gap('time zones');
   const locale = localeOf(name);
+  if (parts === 'date' && locale === AMERICAN && others.month === 'long') return dateInWords(date, others);
+  refuse(others, 'toLocaleString');
   if (wanted && !locale.hour12) refuse({ hour12: true }, 'toLocaleString');
   const hours = date.getUTCHours();
   const rest = `${two(date.getUTCMinutes())}:${two(date.getUTCSeconds())}`;

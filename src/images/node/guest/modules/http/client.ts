@@ -1,10 +1,13 @@
 /** `http.request` and `http.get`. */
 
 import { parse } from 'node:url';
-import { Connection } from '../../connection.ts';
+import type { CallEnd } from '../../../../../protocol/network-call.ts';
+import type { Reply } from '../../../bridge.ts';
 import { abortError, coded } from '../../core/errors.ts';
 import { later, nextTick, type Task } from '../../core/loop.ts';
 import { utf8Characters } from '../bytes.ts';
+import { setTimeoutOf } from '../timeout-event.ts';
+import { exchange, hangUpError } from './exchange.ts';
 import { IncomingMessage, Socket } from './incoming-message.ts';
 import { type HeaderValue, OutgoingMessage, SEND } from './outgoing-message.ts';
 import { STATUS_CODES } from './status-codes.ts';
@@ -22,14 +25,23 @@ interface Options {
   headers?: Record<string, HeaderValue>;
   timeout?: number;
   signal?: AbortSignal;
+  agent?: Agent | false;
 }
 
 const DEFAULT_PORTS = { 'http:': 80, 'https:': 443 };
 
-/** Node.js sets no limit of its own. */
-const NO_TIMEOUT_MS = 24 * 3600 * 1000;
+/** Simplified: all agents share their connections, without a limit. */
+class Agent {
+  readonly keepAlive: boolean;
 
-const hangUpError = (): Error => coded('ECONNRESET', 'socket hang up');
+  constructor({ keepAlive = false } = {}) {
+    this.keepAlive = keepAlive;
+  }
+
+  destroy(): void {}
+}
+
+const globalAgent = new Agent({ keepAlive: true });
 
 export class ClientRequest extends OutgoingMessage {
   readonly method: string;
@@ -37,8 +49,8 @@ export class ClientRequest extends OutgoingMessage {
   readonly host: string;
   readonly protocol: Protocol;
   readonly #port: number;
-  #connection: Connection | undefined;
-  #timer: NodeJS.Timeout | undefined;
+  readonly #mayReuse: boolean;
+  #abort: Task | undefined;
 
   constructor(options: Options, protocol: Protocol) {
     super();
@@ -47,6 +59,7 @@ export class ClientRequest extends OutgoingMessage {
       throw coded('ERR_INVALID_PROTOCOL', message, TypeError);
     }
     this.protocol = protocol;
+    this.#mayReuse = options.agent !== false && (options.agent ?? globalAgent).keepAlive;
     this.method = options.method?.toUpperCase() ?? 'GET';
     this.path = options.path || '/';
     this.host = options.hostname || options.host || 'localhost';
@@ -62,38 +75,33 @@ export class ClientRequest extends OutgoingMessage {
   }
 
   setTimeout(timeoutMs: number, callback?: Task): this {
-    if (callback) this.once('timeout', callback);
-    clearTimeout(this.#timer);
-    if (timeoutMs > 0) this.#timer = setTimeout(() => this.emit('timeout'), timeoutMs).unref();
-    return this;
+    return setTimeoutOf(this, timeoutMs, callback);
   }
 
   [SEND](body: string, isLast: boolean): boolean {
     if (!isLast) return false;
     const { Host, host, ...headers } = this._renderHeaders();
-    if (body !== '' && !this.hasHeader('content-length')) headers['Content-Length'] = `${utf8Characters(body).length}`;
-    const { method, path } = this;
-    const message = { protocol: 'http' as const, method, path, host: String(this.getHeader('host')), headers, body };
-    const settings = { timeoutMs: NO_TIMEOUT_MS, tls: this.protocol === 'https:' };
-    this.#connection = new Connection(this.host, this.#port, message, settings, {
-      answer: (reply, remote) => {
-        const response = new IncomingMessage(new Socket(remote, () => this.destroy()), reply.headers, reply.body);
-        response.statusCode = reply.status;
-        response.statusMessage = STATUS_CODES[reply.status] ?? '';
-        this.#finish();
-        if (!this.emit('response', response)) response.resume();
-        later(() => this.emit('close'));
-      },
-      error: (error) => this.destroy(Reflect.get(error, 'code') === 'ECONNRESET' ? hangUpError() : error),
-    });
+    const origin = { host: this.host, port: this.#port, tls: this.protocol === 'https:' };
+    const request = { method: this.method, path: this.path, host: String(this.getHeader('host')), headers, body };
+    const listener = { answer: this.#answered.bind(this), error: this.destroy.bind(this) };
+    this.#abort = exchange(origin, request, listener, this.#mayReuse);
     nextTick(() => this.emit('finish'));
     return true;
   }
 
+  #answered(reply: Reply, remote: CallEnd): void {
+    const response = new IncomingMessage(new Socket(remote, () => this.destroy()), reply.headers, reply.body);
+    response.statusCode = reply.status;
+    response.statusMessage = STATUS_CODES[reply.status] ?? '';
+    this.#finish();
+    if (!this.emit('response', response)) response.resume();
+    later(() => this.emit('close'));
+  }
+
   #finish(): void {
     this.destroyed = true;
-    this.#connection?.close();
-    clearTimeout(this.#timer);
+    this.#abort?.();
+    this.setTimeout(0);
   }
 
   destroy(error = hangUpError()): this {
@@ -118,11 +126,6 @@ function optionsOf(target: unknown): Options {
   return { protocol, hostname, port, path, auth };
 }
 
-/** Simplified: each request has a connection of its own, so an agent has nothing to do. */
-class Agent {
-  destroy(): void {}
-}
-
 /** The exports that `http` and `https` share. */
 export function clientOf(protocol: Protocol): object {
   function request(...args: unknown[]): ClientRequest {
@@ -130,5 +133,5 @@ export function clientOf(protocol: Protocol): object {
     const sent = new ClientRequest(Object.assign({}, ...args.map(optionsOf)), protocol);
     return callback ? sent.once('response', callback) : sent;
   }
-  return { request, get: (...args: unknown[]) => request(...args).end(), Agent, globalAgent: new Agent() };
+  return { request, get: (...args: unknown[]) => request(...args).end(), Agent, globalAgent };
 }

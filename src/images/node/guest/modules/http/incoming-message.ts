@@ -2,8 +2,9 @@ import { EventEmitter } from 'node:events';
 import { Readable } from 'node:stream';
 import type { CallEnd } from '../../../../../protocol/network-call.ts';
 import { call } from '../../core/host.ts';
-import { nextTick } from '../../core/loop.ts';
+import { nextTick, type Task } from '../../core/loop.ts';
 import { fillGaps } from '../../gaps.ts';
+import { setTimeoutOf } from '../timeout-event.ts';
 
 export type Headers = Record<string, string | string[]>;
 
@@ -54,6 +55,10 @@ export class Socket extends EventEmitter {
     return this.destroy();
   }
 
+  setTimeout(timeoutMs: number, callback?: Task): this {
+    return setTimeoutOf(this, timeoutMs, callback);
+  }
+
   /** The simulation sends whole messages, so these have nothing to tune. */
   setNoDelay(): this {
     return this;
@@ -63,7 +68,18 @@ export class Socket extends EventEmitter {
     return this;
   }
 }
-fillGaps(Socket.prototype, 'net.Socket#', 'write pipe pause resume setTimeout setEncoding');
+fillGaps(Socket.prototype, 'net.Socket#', 'write pipe pause resume setEncoding');
+
+/** The method `setTimeout` of a server's request and response. */
+export function timeOutSocket<Message extends EventEmitter & { socket: Socket }>(
+  this: Message,
+  timeoutMs: number,
+  callback?: Task,
+): Message {
+  if (callback) this.on('timeout', callback);
+  this.socket.setTimeout(timeoutMs);
+  return this;
+}
 
 const BODY = Symbol('body');
 const RAW = Symbol('raw headers');
@@ -113,6 +129,7 @@ Object.assign(IncomingMessage.prototype, {
   httpVersionMajor: 1,
   httpVersionMinor: 1,
   aborted: false,
+  setTimeout: timeOutSocket,
   _read(this: IncomingMessage): void {
     if (this[BODY] !== '') this.push(Buffer.from(this[BODY]));
     this.push(null);

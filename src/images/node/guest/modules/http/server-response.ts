@@ -1,8 +1,8 @@
 import { coded } from '../../core/errors.ts';
 import { call } from '../../core/host.ts';
-import { nextTick } from '../../core/loop.ts';
+import { nextTick, type Task } from '../../core/loop.ts';
 import { utf8Characters } from '../bytes.ts';
-import { discardRest, type IncomingMessage, type Socket } from './incoming-message.ts';
+import { discardRest, type IncomingMessage, type Socket, timeOutSocket } from './incoming-message.ts';
 import { type HeaderValue, headersSent, OutgoingMessage, SEND } from './outgoing-message.ts';
 import { STATUS_CODES } from './status-codes.ts';
 
@@ -11,12 +11,12 @@ type GivenHeaders = Record<string, HeaderValue> | readonly HeaderValue[];
 /** A request's connection, as its server sees it. */
 export interface Exchange {
   connection: number;
-  /** The client can take more after the first answer. */
-  isHeld: boolean;
+  /** The server is closing, so the client must not send another request. */
+  isLast(): boolean;
   answered(): void;
 }
 
-/** Simplified: the body is sent when it is complete, except for server-sent events. */
+/** Simplified: the body is sent when it is complete. */
 export class ServerResponse extends OutgoingMessage {
   statusCode = 200;
   statusMessage: string | undefined;
@@ -27,7 +27,6 @@ export class ServerResponse extends OutgoingMessage {
   /** The head was fixed before the length of the body was known. */
   #isChunked = false;
   #isImplicit = false;
-  #isStreaming = false;
 
   constructor(request: IncomingMessage, exchange: Exchange) {
     super();
@@ -63,19 +62,14 @@ export class ServerResponse extends OutgoingMessage {
   }
 
   [SEND](body: string, isLast: boolean): boolean {
-    const { connection, isHeld, answered } = this.#exchange;
-    if (this.#isStreaming) {
-      if (body !== '') call('push', connection, body);
-    } else if (isLast) this.#respond(body);
-    else {
+    if (!isLast) {
       this.#isChunked = true;
-      if (!isHeld || !String(this.getHeader('content-type')).startsWith('text/event-stream')) return false;
-      this.#isStreaming = true;
-      this.#respond(body);
+      if (String(this.getHeader('content-type')).startsWith('text/event-stream'))
+        call('gap', 'Sending server-sent events before the response ends');
+      return false;
     }
-    if (!isLast) return true;
-    if (this.#isStreaming) call('hangUp', connection);
-    answered();
+    this.#respond(body);
+    this.#exchange.answered();
     nextTick(() => {
       this.writableFinished = true;
       this.emit('finish');
@@ -91,7 +85,8 @@ export class ServerResponse extends OutgoingMessage {
     const hasBody = status !== 204 && status !== 304 && this.req.method !== 'HEAD';
     const headers = this._renderHeaders();
     headers.Date ??= new Date().toUTCString();
-    if (!this.hasHeader('connection')) {
+    if (this.#exchange.isLast() || /close/i.test(`${this.req.headers.connection}`)) headers.Connection ??= 'close';
+    else if (!this.hasHeader('connection')) {
       headers.Connection = 'keep-alive';
       headers['Keep-Alive'] = 'timeout=5';
     }
@@ -100,6 +95,10 @@ export class ServerResponse extends OutgoingMessage {
       else headers['Content-Length'] = String(utf8Characters(body).length);
     }
     call('respond', this.#exchange.connection, { status, headers, body: hasBody ? body : '' });
+  }
+
+  setTimeout(timeoutMs: number, callback?: Task): this {
+    return timeOutSocket.call(this, timeoutMs, callback) as this;
   }
 
   destroy(): this {

@@ -26,6 +26,9 @@ const servers = new Map<number, Server>();
 /** The requests that are not answered yet, by connection. */
 const unanswered = new Map<number, ServerResponse>();
 
+/** The held connections between their requests. */
+const idle = new Map<number, Server>();
+
 function portOf(given: unknown): number {
   if (typeof given === 'string' && given !== '' && Number.isNaN(Number(given))) gap('listening on a Unix socket');
   const port = Number(given ?? 0);
@@ -34,11 +37,11 @@ function portOf(given: unknown): number {
 }
 
 export class Server extends EventEmitter {
+  timeout = 0;
   /** Programs set these. Simplified: they have no effect. */
   keepAliveTimeout = 5000;
   headersTimeout = 60_000;
   requestTimeout = 300_000;
-  timeout = 0;
   readonly #handle = new Handle();
   readonly #sockets = new Set<Socket>();
   #address: Address | null = null;
@@ -99,6 +102,7 @@ export class Server extends EventEmitter {
       call('unlisten', this.#address.port);
       servers.delete(this.#address.port);
       this.#address = null;
+      this.closeIdleConnections();
     }
     this.#closeIfDone();
     return this;
@@ -113,16 +117,19 @@ export class Server extends EventEmitter {
 
   closeAllConnections(): void {
     for (const socket of this.#sockets) socket.destroy();
+    this.closeIdleConnections();
   }
 
-  /** A connection counts only while its request is being answered. */
-  closeIdleConnections(): void {}
+  closeIdleConnections(): void {
+    for (const [connection, server] of idle) if (server === this && idle.delete(connection)) call('hangUp', connection);
+  }
 
   getConnections(callback: (error: null, count: number) => void): void {
     nextTick(() => callback(null, this.#sockets.size));
   }
 
-  setTimeout(timeoutMs: number): this {
+  setTimeout(timeoutMs: number, callback?: Task): this {
+    if (callback) this.on('timeout', callback);
     this.timeout = timeoutMs;
     return this;
   }
@@ -140,6 +147,7 @@ export class Server extends EventEmitter {
   #serve({ connection, port, peer, message, hold }: Extract<GuestEvent, { kind: 'request' }>): void {
     const answered = (): boolean => {
       if (!unanswered.delete(connection)) return false;
+      if (hold && !socket.destroyed) idle.set(connection, this);
       this.#sockets.delete(socket);
       this.#closeIfDone();
       if (hasListener) nextTick(() => socket.destroy());
@@ -162,7 +170,13 @@ export class Server extends EventEmitter {
     request.headers.host ??= message.host;
     if (message.body !== '' && !request.headers['transfer-encoding'])
       request.headers['content-length'] = String(utf8Characters(message.body).length);
-    const response = new ServerResponse(request, { connection, isHeld: hold, answered });
+    const response = new ServerResponse(request, { connection, isLast: () => !this.listening, answered });
+    socket.on('timeout', () => {
+      if (unanswered.get(connection) !== response) return;
+      // The request is complete, so only these two hear of it.
+      if (![response, this].map((one) => one.emit('timeout', socket)).includes(true)) socket.destroy();
+    });
+    if (this.timeout > 0) socket.setTimeout(this.timeout);
     unanswered.set(connection, response);
     this.#sockets.add(socket);
     const hasListener = this.emit('connection', socket);
@@ -171,11 +185,15 @@ export class Server extends EventEmitter {
 
   static {
     handlers.request = (event) => {
+      idle.delete(event.connection);
       const server = servers.get(event.port);
       if (!server) call('hangUp', event.connection);
       else if (event.message.protocol === 'http') server.#serve(event);
       else call('respond', event.connection, { status: 400, headers: { Connection: 'close' }, body: '' });
     };
-    handlers['hung-up'] = ({ connection }) => unanswered.get(connection)?.destroy();
+    handlers['hung-up'] = ({ connection }) => {
+      idle.delete(connection);
+      unanswered.get(connection)?.destroy();
+    };
   }
 }

@@ -1,0 +1,3 @@
+import * as nanoid from 'nanoid';
+
+export default { ...nanoid };

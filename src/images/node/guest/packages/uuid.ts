@@ -1,0 +1,3 @@
+import * as uuid from 'uuid';
+
+export default { ...uuid };

@@ -1,0 +1,37 @@
+/** Derives keys from passwords for the guest, in which that would take minutes. */
+import { pbkdf2 } from '@noble/hashes/pbkdf2.js';
+import { scrypt } from '@noble/hashes/scrypt.js';
+import { type CHash, hexToBytes } from '@noble/hashes/utils.js';
+import * as v from 'valibot';
+import type { KeySettings } from '../bridge.ts';
+
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
+const shared = { password: v.string(), salt: v.string(), length: count };
+
+const SETTINGS: v.GenericSchema<unknown, KeySettings> = v.variant('kind', [
+  v.object({ kind: v.literal('pbkdf2'), ...shared, algorithm: v.string(), rounds: count }),
+  v.object({ kind: v.literal('scrypt'), ...shared, N: count, r: count, p: count }),
+]);
+
+/** For one block of a hash. */
+const INSTRUCTIONS = 30;
+/** Node's default. */
+const MOST_SCRYPT_BYTES = 33 * 2 ** 20;
+
+/** `charge` hears the price first, and returns false if that is too much. Then the key is empty. */
+export function deriveKey(
+  json: string,
+  hashes: ReadonlyMap<string, CHash>,
+  charge: (instructions: number) => boolean,
+): Uint8Array {
+  const settings = v.parse(SETTINGS, JSON.parse(json));
+  const [password, salt, dkLen] = [hexToBytes(settings.password), hexToBytes(settings.salt), settings.length];
+  if (settings.kind === 'scrypt') {
+    const { N, r, p } = settings;
+    if (!charge(INSTRUCTIONS * (2 * N * r * p + dkLen))) return new Uint8Array();
+    return scrypt(password, salt, { N, r, p, dkLen, maxmem: MOST_SCRYPT_BYTES });
+  }
+  const hash = hashes.get(settings.algorithm)!;
+  if (!charge(INSTRUCTIONS * 4 * settings.rounds * Math.ceil(dkLen / hash.outputLen))) return new Uint8Array();
+  return pbkdf2(hash, password, salt, { c: settings.rounds, dkLen });
+}

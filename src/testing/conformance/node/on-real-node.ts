@@ -1,0 +1,49 @@
+/** Runs a sample on the Node.js that runs the tests, with the project's copies of the real packages. */
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { constants, tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { type Observed, observe, type Sample, VARIABLES } from './sample-program.ts';
+
+/** `variables` has `PORT`. */
+export async function onRealNode(sample: Sample, variables: Record<string, string>): Promise<Observed> {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'swarmscope-node-')));
+  for (const [name, text] of Object.entries(sample.files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
+  mkdirSync(join(folder, 'node_modules'));
+  for (const [name, major] of Object.entries(sample.packages)) {
+    const installed = name === 'express' && major === '4' ? 'express4' : name;
+    symlinkSync(resolve('node_modules', installed), join(folder, 'node_modules', name));
+  }
+  const env = { ...VARIABLES, ...variables, HOST: '127.0.0.1', TZ: 'UTC', LANG: 'en_US' };
+  const child = spawn(process.execPath, ['app.js'], { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const closed = once(child, 'close');
+  const output = { stdout: '', stderr: '' };
+  const isReady = Promise.withResolvers<void>();
+  for (const stream of ['stdout', 'stderr'] as const)
+    child[stream].setEncoding('utf8').on('data', (text) => {
+      output[stream] += text.replaceAll(folder, '/app');
+      if (/^ready$/m.test(output.stdout)) isReady.resolve();
+    });
+  try {
+    return await observe(sample, {
+      ready: async () => void (await Promise.race([isReady.promise, closed])),
+      async shell(command) {
+        const env = { PATH: process.env.PATH, APP: `127.0.0.1:${variables.PORT}` };
+        return (await promisify(execFile)('sh', ['-c', `${command}; true`], { env })).stdout;
+      },
+      signal: async (name) => void child.kill(name as NodeJS.Signals),
+      async ended() {
+        const [code, signal] = await closed;
+        return { ...output, exitCode: code ?? 128 + constants.signals[signal as NodeJS.Signals] };
+      },
+    });
+  } finally {
+    child.kill('SIGKILL');
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
