@@ -272,6 +272,14 @@ export class Cluster {
     return this.checkpointer.take(this.state, this.kernel, this.machines, this.recentMessages.settle());
   }
 
+  /** Says that this copy is not used again, so that its programs' resources can serve the next one. */
+  discard(): void {
+    for (const machine of this.machines)
+      for (const { processes } of machine.containers())
+        for (const { program } of processes)
+          if (program.state) this.library.programNamed(program.name).release?.(program.state);
+  }
+
   /** The size of the state, counted in containers. */
   get size(): number {
     let size = 0;

@@ -257,6 +257,7 @@ export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): 
       route(context, state, token, (bareToken) => (p, c, s) => p.closed?.(c, s, bareToken)),
     request: (context, state, incoming) =>
       (state.launcher.server ? inServer : inShell)(context, state, (p, c, s) => p.request?.(c, s, incoming)),
+    release: ({ launcher: { server } }) => void (server && programNamed(server.name).release?.(server.state)),
     addressed: (context, state) => inServer(context, state, (p, c, s) => p.addressed?.(c, s)),
     hungUp: (context, state, connection) =>
       (state.launcher.server ? inServer : inShell)(context, state, (p, c, s) => p.hungUp?.(c, s, connection)),

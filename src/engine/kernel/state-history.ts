@@ -33,6 +33,8 @@ const BLUEPRINT_BYTES = 112;
 /** A hash table has a header, and keeps about half of its slots free. */
 const TABLE_BYTES = 160;
 const TABLE_FIELD_BYTES = 16;
+/** Buffers are the memory of running code, which is about ten times slower to replay, and so deserves that much more room. */
+const BUFFER_WEIGHT = 0.1;
 
 /** Estimates the memory of an object that holds `fields` references, without what they refer to. */
 export function bytesOf(value: object, fields: number): number {
@@ -136,8 +138,9 @@ export class StateHistory {
     if (!seen) buffers.set(buffer, (seen = { born: this.serial, visited: 0 }));
     if (seen.visited === this.serial) return;
     seen.visited = this.serial;
-    addBytes(this.tally, seen.born, BLUEPRINT_BYTES + buffer.byteLength);
-    this.total += BLUEPRINT_BYTES + buffer.byteLength;
+    const bytes = Math.ceil((BLUEPRINT_BYTES + buffer.byteLength) * BUFFER_WEIGHT);
+    addBytes(this.tally, seen.born, bytes);
+    this.total += bytes;
   }
 
   private renew(version: Version, value: object): void {

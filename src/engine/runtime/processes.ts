@@ -266,6 +266,8 @@ export class Processes {
     const { processes } = container;
     container.processes = [];
     container.listening = [];
+    for (const { program } of processes)
+      if (program.state) this.host.programNamed(program.name).release?.(program.state);
     for (const process of processes) if (process.token !== null) this.host.ended(container, process, 137);
   }
 

@@ -169,6 +169,8 @@ export interface Program<State = unknown> {
   routes?(state: State): ProxyRoute[] | undefined;
   /** Lists the addresses that a proxy's configuration forwards to. */
   upstreams?(state: State): Upstream[] | undefined;
+  /** Frees what it keeps outside its state, which is not used again. This only saves time and memory. */
+  release?(state: State): void;
   timer?(context: ProgramContext, state: State, kind: string): void;
   /** Handles a request on a listening port. The program answers with `sockets.respond`. */
   request?(context: ProgramContext, state: State, incoming: IncomingRequest): void;

@@ -4,6 +4,8 @@ import type { Start } from './bridge.ts';
 export interface NodeCommand extends Pick<Start, 'main' | 'args' | 'options'> {
   /** Further variables, as `NAME=VALUE`. */
   env: string[];
+  /** The large modules that it imports, with the versions that are installed. */
+  modules: Record<string, string>;
 }
 
 const SHORT: Readonly<Record<string, string>> = {
@@ -33,7 +35,7 @@ export function nodeCommandOf(words: readonly string[], resolve: (path: string) 
     else options.push(`${name}=${value}`);
   }
   if (!main && args.length === 0) return null;
-  return { main: main ?? { file: resolve(args.shift()!) }, args, options, env: [] };
+  return { main: main ?? { file: resolve(args.shift()!) }, args, options, env: [], modules: {} };
 }
 
 const WORD = /(?:[^\s'"]|'[^']*'|"[^"]*")+/g;

@@ -89,6 +89,7 @@ export const node: Program<NodeState> = {
     passInput(context, state);
   },
   signal,
+  release: ({ run }) => void (run && release(run)),
 };
 
 const isFirstProcess = ({ isChild, config }: ProgramContext, { parent }: NodeState): boolean =>
@@ -118,9 +119,11 @@ function nextStep(context: ProgramContext, state: NodeState): void {
     context.write('stderr', step.fails);
     return context.exit(step.code);
   }
+  // Express reads this variable while it loads.
+  const modules = [...context.config.env, ...step.env].some((entry) => entry.startsWith('DEBUG=')) ? {} : step.modules;
   state.run = {
     prefix: `${state.steps.length}/`,
-    memory: nodeRuntime().machines().newMemory(),
+    memory: nodeRuntime().machines().newMemory(modules),
     ...{ listens: [], notes: [], busyUntil: 0, waiting: null, ports: [], served: {}, opened: {} },
     ...{ drainsAt: { stdout: 0, stderr: 0 }, stored: 0 },
   };

@@ -26,6 +26,8 @@ const NPM_SCRIPT =
 const GENERATES = /\b(npm run|yarn (run )?build|pnpm|npx|tsc|git|curl|wget|tar|unzip|make|node)\b(?![:/])|--from=/;
 const IMPORT = /(?:\brequire\s*\(|\bimport\s*\(?|\bfrom)\s*(['"`])([^'"`\s]+)\1/g;
 const COMMENT = /^\s*\/\/.*|^\s*\/\*[\s\S]*?\*\//gm;
+/** Loading these has no effect that a program could notice, so all processes can share it. */
+const PRELOADED = /^((node:)?http|express|pg|mysql2(\/promise)?|redis|ioredis)$/;
 /** Ends scripts that call each other. */
 const MOST_NESTED_SCRIPTS = 4;
 
@@ -110,8 +112,8 @@ function scriptSteps(
 
 const failure = (...lines: string[]) => ({ fails: lines.map((line) => `npm error ${line}\n`).join(''), code: 1 });
 
-/** Follows the imports. A file or a package that is certainly missing is the user's error, which running will show. */
-function obstacleTo(place: Place, { main, options }: NodeCommand): StandInReason | null {
+/** Follows the imports, and fills in `modules`. A file or a package that is certainly missing is the user's error, which running will show. */
+function obstacleTo(place: Place, { main, options, modules }: NodeCommand): StandInReason | null {
   const { files } = place;
   const folder = files.resolve('.');
   const preloads = options.flatMap((option) => /^--(?:require|import)=(.*)/.exec(option)?.[1] ?? []);
@@ -121,8 +123,9 @@ function obstacleTo(place: Place, { main, options }: NodeCommand): StandInReason
   for (const { specifier, folder } of open) {
     if (!/^[./]/.test(specifier)) {
       const [name] = /^(@[^/]*\/)?[^/]*/.exec(specifier)!;
-      if (!PACKAGES.includes(name) && installedVersion(place, name, folder) !== null && !SHADOWED.test(name))
-        return { is: 'package', name };
+      const version = /^node:/.test(name) || SHADOWED.test(name) ? '' : installedVersion(place, name, folder);
+      if (version && !PACKAGES.includes(name)) return { is: 'package', name };
+      if (version !== null && PRELOADED.test(specifier)) modules[specifier] = version;
       continue;
     }
     const path = files.resolve(specifier.startsWith('/') ? specifier : `${folder}/${specifier}`);

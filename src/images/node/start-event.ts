@@ -9,7 +9,7 @@ import type { NodeCommand } from './command-line.ts';
 const NEWEST_VERSION = '26';
 
 /** Simplified: every version of Node.js behaves alike, and the parts of its number that the tag omits are 0. */
-export function startEvent(context: ProgramContext, { env, ...command }: NodeCommand, pid: number): Start {
+export function startEvent(context: ProgramContext, { env, modules: _, ...command }: NodeCommand, pid: number): Start {
   const { config, hostname, image } = context;
   const { user, group } = identityOf(config.user);
   const [tagged] = (image && originOf(image).repository === 'node' && /^\d+(\.\d+)*/.exec(originOf(image).tag)) || [

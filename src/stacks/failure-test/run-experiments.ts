@@ -94,6 +94,7 @@ async function runRound(plans: readonly Plan[], baseline: Baseline, outcomes: Ma
       outcomes.set(plan, { experiment, script: { inputs: trial.inputs, until: earlier.now } });
     }
   }
+  world.discard();
 }
 
 function experimentOf(evidence: Evidence, began: Micros): Experiment {

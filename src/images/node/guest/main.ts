@@ -5,7 +5,10 @@ import './core/stack-traces.ts';
 import './globals.ts';
 import { deliver, rejected } from './core/loop.ts';
 import { loadModule, resolveModule } from './loader/es-modules.ts';
+import { findProvided, loadProvided } from './loader/resolve.ts';
 import './loader/start.ts';
 
-const guest: Guest = { deliver, rejected, resolveModule, loadModule };
+const preload = (specifier: string): void => void loadProvided(findProvided(specifier, '/')!);
+
+const guest: Guest = { deliver, preload, rejected, resolveModule, loadModule };
 Object.assign(globalThis, { guest });

@@ -12,6 +12,9 @@ export interface Memory {
 }
 
 const MOST_MACHINES = 32;
+const MOST_SPARES = 16;
+const LARGEST_SPARE = 8 * 2 ** 20;
+const MOST_BEGINNINGS = 16;
 const MOST_BYTES = 160 * 2 ** 20;
 /** Replicas are saved one after the other, and often have equal pages. */
 const COMPARED_MEMORIES = 3;
@@ -20,15 +23,26 @@ export class MachinePool {
   private readonly prepared: Prepared;
   /** The one that was used last comes last. */
   private readonly lent = new Map<Memory, Machine>();
+  private readonly beginnings = new Map<string, Pages>();
+  private spares: Machine[] = [];
   private saved: Pages[] = [];
 
   constructor(guest: GuestBundle) {
     this.prepared = Machine.prepare(guest);
   }
 
-  /** Returns the memory of a process that has had no event yet. */
-  newMemory(): Memory {
-    return { pages: this.prepared.pages };
+  /** Returns the memory of a process that has had no event yet, with these versions of modules loaded. */
+  newMemory(modules: Readonly<Record<string, string>> = {}): Memory {
+    const key = JSON.stringify(modules);
+    let pages = this.beginnings.get(key);
+    if (!pages) {
+      const machine = new Machine(this.prepared);
+      machine.load(this.prepared.pages);
+      machine.preload(modules);
+      if (this.beginnings.size >= MOST_BEGINNINGS) this.beginnings.clear();
+      this.beginnings.set(key, (pages = machine.save()));
+    }
+    return { pages };
   }
 
   machineFor(memory: Memory): Machine {
@@ -40,32 +54,39 @@ export class MachinePool {
 
   /** Gives up a memory, and its machine, which may have been stopped in the middle of a call. */
   discard(memory: Memory): void {
+    const machine = this.lent.get(memory);
+    if (machine) this.keep(machine);
     this.lent.delete(memory);
     Object.defineProperty(memory, 'pages', { value: [] });
   }
 
   private lend(memory: Memory): Machine {
     const { pages } = memory;
-    const spare = this.makeRoom();
-    const machine = spare && spare.memoryBytes <= pages.length * PAGE_BYTES ? spare : new Machine(this.prepared);
+    this.makeRoom();
+    // A memory cannot shrink, and its size affects the program.
+    const fitting = this.spares.filter(({ memoryBytes }) => memoryBytes <= pages.length * PAGE_BYTES);
+    const machine = fitting.sort((a, b) => b.memoryBytes - a.memoryBytes)[0] ?? new Machine(this.prepared);
+    this.spares = this.spares.filter((spare) => spare !== machine);
     machine.load(pages);
     Object.defineProperty(memory, 'pages', { get: () => this.save(machine) });
     return machine;
   }
 
-  /** Takes back the machines that have been idle longest, if there are too many, and returns one of them. */
-  private makeRoom(): Machine | null {
+  /** Takes back the machines that have been idle longest, if there are too many. */
+  private makeRoom(): void {
     let bytes = 0;
     for (const machine of this.lent.values()) bytes += machine.memoryBytes;
-    let spare: Machine | null = null;
     for (const [memory, machine] of this.lent) {
       if (this.lent.size < MOST_MACHINES && bytes < MOST_BYTES) break;
       Object.defineProperty(memory, 'pages', { value: this.save(machine) });
       this.lent.delete(memory);
       bytes -= machine.memoryBytes;
-      spare = machine;
+      this.keep(machine);
     }
-    return spare;
+  }
+
+  private keep(machine: Machine): void {
+    if (machine.memoryBytes <= LARGEST_SPARE) this.spares = [machine, ...this.spares].slice(0, MOST_SPARES);
   }
 
   private save(machine: Machine): Pages {

@@ -58,6 +58,13 @@ describe('a machine', () => {
     (source) => expect(run(source)).toBe('endless'),
   );
 
+  it('serves another process after it was stopped deep in a call', () => {
+    const depth = 'var depth = 0; try { (function f() { depth++; f() })() } catch {} depth';
+    const usual = run(depth);
+    for (let i = 0; i < 3; i++) run('(function f(left) { left ? f(left - 1) : n.call("exit", "[0]") })(300)');
+    expect([run('typeof depth'), run(depth)]).toEqual(['undefined', usual]);
+  });
+
   it('refuses a call with wrong arguments', () => {
     expect(run('n.call("listen", "[{}, true]")')).toMatch(/^fault: Error: listen, argument 0/);
     expect(run('n.call("constructor", "[]")')).toBe('fault: Error: there is no call constructor');

@@ -24,6 +24,7 @@ const ENDLESS_GROWTH = 4 * 2 ** 20;
 const OUT_OF_MEMORY: Outcome = { kind: 'out-of-memory', limitBytes: MOST_HEAP_BYTES };
 /** The engine's own stack must hold several times this much. */
 const STACK_BYTES = 256 * 1024;
+const HEADROOM = 0.6;
 const WASM_PAGE_BYTES = 65_536;
 /** The price of work outside QuickJS. */
 const INSTRUCTIONS = { call: 200, byte: 2 };
@@ -40,7 +41,7 @@ const NATIVE = [
   'promiseState',
   'promiseResult',
 ];
-const ENTRIES = ['deliver', 'resolveModule', 'loadModule', 'rejected'] as const;
+const ENTRIES = ['deliver', 'preload', 'resolveModule', 'loadModule', 'rejected'] as const;
 
 /** Unwinds QuickJS. */
 class Exited extends Error {}
@@ -54,6 +55,7 @@ export interface Prepared {
 
 export class Machine {
   private readonly js: QuickJs;
+  private readonly stackTop: number;
   private prepared!: Prepared;
   private host: Host | null = null;
   /** The memory, as far as it has not changed since. */
@@ -76,6 +78,7 @@ export class Machine {
         return this.host?.now() ?? 0;
       },
     });
+    this.stackTop = this.js.exports.__stack_pointer.value;
     this.pages = blankPages ??= pagesOf(this.js.exports.memory.buffer, [[]]);
   }
 
@@ -94,7 +97,7 @@ export class Machine {
       if (!Object.hasOwn(library, name)) throw new Error(`the guest has no script ${name}`);
       return bytecodes.get(name) ?? compile(library[name]!, name);
     };
-    const entries = { deliver: 0, resolveModule: 0, loadModule: 0, rejected: 0 };
+    const entries = { deliver: 0, preload: 0, resolveModule: 0, loadModule: 0, rejected: 0 };
     const machine = new Machine({ pages: [], entries, bytecodeOf });
     const js = machine.initialize();
     const [global, native] = [js.exports.qjs_get_global(), js.exports.qjs_new_object()];
@@ -149,11 +152,28 @@ export class Machine {
   /** Replaces the memory, which cannot shrink: `pages` must be at least `memoryBytes` long. */
   load(pages: Pages): void {
     const { memory } = this.js.exports;
-    const before = this.save();
+    const before = this.hasChanged ? null : this.pages;
     const missing = pages.length * PAGE_BYTES - this.memoryBytes;
     if (missing > 0) memory.grow(missing / WASM_PAGE_BYTES);
     writePages(memory.buffer, pages, before);
+    // A call that was stopped has not unwound the stack.
+    this.js.exports.__stack_pointer.value = this.stackTop;
+    this.hasChanged = false;
     this.pages = pages;
+  }
+
+  /** Throws if the guest fails. */
+  preload(modules: Readonly<Record<string, string>>): void {
+    const { js } = this;
+    this.hasChanged = true;
+    js.exports.fuel.value = MOST_INSTRUCTIONS;
+    for (const [specifier, version] of Object.entries(modules)) {
+      this.host = { installed: () => version, now: () => 0 } as Partial<Host> as Host;
+      if (this.ask('preload', specifier) === null) throw new Error(js.takeException().text);
+    }
+    js.exports.qjs_run_gc();
+    // With room for its garbage, a memory seldom grows, and so its machine also fits the next process.
+    js.exports.wasm_free(js.exports.wasm_malloc(Math.ceil(this.heapBytes * HEADROOM)));
   }
 
   /** An error of `host` is a fault too. */
@@ -184,7 +204,7 @@ export class Machine {
   }
 
   /** Calls a function of the guest with texts. Returns null if it throws. */
-  private ask(entry: 'resolveModule' | 'loadModule', ...texts: string[]): string | null {
+  private ask(entry: 'preload' | 'resolveModule' | 'loadModule', ...texts: string[]): string | null {
     const { js } = this;
     const args = texts.map((text) => js.newString(text));
     if (args.includes(0)) return null;

@@ -28,10 +28,10 @@ function isAt(words: Int32Array, start: number, page: Int32Array): boolean {
   return true;
 }
 
-/** Writes pages into a memory of their size, which holds `before`. */
-export function writePages(memory: ArrayBuffer, pages: Pages, before: Pages): void {
+/** Writes pages into a memory of their size, which holds `before`, if that is known. */
+export function writePages(memory: ArrayBuffer, pages: Pages, before: Pages | null): void {
   const bytes = new Uint8Array(memory);
   pages.forEach((page, index) => {
-    if (page !== (before[index] ?? EMPTY_PAGE)) bytes.set(new Uint8Array(page), index * PAGE_BYTES);
+    if (!before || page !== (before[index] ?? EMPTY_PAGE)) bytes.set(new Uint8Array(page), index * PAGE_BYTES);
   });
 }

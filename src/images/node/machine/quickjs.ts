@@ -28,7 +28,11 @@ type Exports = Record<
   | `qjs_set_${'prop_string' | 'memory_limit' | 'max_stack_size' | 'module_loader' | 'promise_rejection_handler'}`
   | `qjs_is_${'exception' | 'uncatchable_error' | 'string'}`,
   (...args: number[]) => number
-> & { memory: { buffer: ArrayBuffer; grow(pages: number): void }; fuel: { value: number } };
+> & {
+  memory: { buffer: ArrayBuffer; grow(pages: number): void };
+  fuel: { value: number };
+  __stack_pointer: { value: number };
+};
 
 /** What QuickJS calls. A function that returns 0 has left an exception pending. */
 export interface Imports {

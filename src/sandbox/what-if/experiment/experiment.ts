@@ -150,6 +150,7 @@ export class Experiment {
         const { executed } = world;
         answer.variants[variant]!.runs.push(await this.#run(trial, action, variant));
         if (run === 0) cost += (world.executed - executed + COST_OF_SIZE * world.size) / variants.length;
+        world.discard();
       }
       const affordable = Math.floor((runs === undefined ? USUAL_COST : MAX_COST) / cost);
       answer.runs =
