@@ -202,6 +202,7 @@ export const BUILT_IN: Readonly<Record<'values' | 'secrets' | 'words', readonly 
     "echo variable=$NODE command={{.Node.Hostname}}",
     "else",
     "example",
+    "exit",
     "false",
     "first.",
     "for",

@@ -25,6 +25,7 @@ interface Around {
 
 const NAME: Place = { kind: 'name' };
 const IMAGE_IN_PATH = /(?<=^\/(?:distribution|images)\/).+(?=\/(?:json|push|tag|history)$)/;
+const REMOTE_LOGIN = /^(docker-machine )?ssh( -\S+)* \S+\s*$/;
 const HEALTH_FORMS = ['CMD', 'CMD-SHELL', 'NONE'];
 
 /** Returns a copy of a JSON value, with each text rewritten. */
@@ -39,6 +40,8 @@ class Walk {
   readonly #rewrite: Rewrite;
   readonly #reading: Reading;
   readonly #successful = new Set<unknown>();
+  /** The numbers of the lines that log in to a host. Their keys are the lines that follow, which have notes of their own. */
+  readonly #logins = new Set<unknown>();
 
   constructor(rewrite: Rewrite, reading: Reading) {
     this.#rewrite = rewrite;
@@ -58,6 +61,10 @@ class Walk {
       return key === 'inputs' ? this.#inputs(value, around) : value.map((item) => this.any(item, key, parent, around));
     const fields = value as Fields;
     if (key === 'files' || key === 'paths') return this.#files(fields, around);
+    if (key === 'directories') {
+      for (const path of Object.keys(fields)) this.#rewrite(path, NAME);
+      return fields;
+    }
     if (key === 'headers') return mapValues(fields, (part, name) => this.#header(name, part, around));
     if (key === 'choices') return mapValues(fields, (part, id) => this.#assumed(id, part));
     if (known.BY_NAME.has(key)) return mapValues(fields, (part) => this.any(part, 'entries', fields, around));
@@ -93,7 +100,9 @@ class Walk {
     if (key === 'value' && typeof parent.id === 'string') return this.#assumed(parent.id, text) as string;
     if (key === 'path' && !('protocol' in parent))
       text = text.replace(IMAGE_IN_PATH, (image) => this.#rewrite(image, { kind: 'image' }));
-    if (key === 'stdin') return this.#keys(text, parent);
+    if (key === 'stdin') return this.#logins.has(parent.line) ? '' : this.#keys(text, parent);
+    if (key === 'command' && parent.is === 'typed')
+      this.#logins[REMOTE_LOGIN.test(text) ? 'add' : 'delete'](parent.line);
     if (key === 'message' && !this.#reading.isReal)
       // Docker quotes the word that it refuses, which a request may never have held.
       text = text.replace(/(?<=(?:^|\s)")[^"\n]+(?=")/g, (word) => this.#rewrite(word, { kind: 'quote' }));

@@ -6,15 +6,15 @@ const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split
 export const PLAIN_FIELDS = setOf(`
   start inputs branches from marks whatIf subject compared with followed copy request requests update query body note
   file action change written removed report error misfit wait call target tls origin imported assumptions provisions
-  hosts services publish previousSpec outdated spec reached status failure entries directories folder corrections
+  hosts services publish previousSpec outdated spec reached status failure entries folder corrections
   kind is for host hash lens view world profile example mode address architecture availability nodeId exports
-  resources slot state method path source volume part device protocol serverName key ref about on off setting only
+  resources slot state method path paths source volume part device protocol serverName key ref about on off setting only
   service serviceId container role machine stack form dependsOn ignored addresses differences images
   stackFiles ownFiles undecoded stackName options sharedPaths sharedVolumes fileServers logPlugins volumePlugins
   version dockerfile force tail since until stdout stderr stream follow timestamps details all size signal condition
   platform rm forcerm nocache pull q quiet networkmode pause rollback registryAuthFrom insertDefaults verbose scope
   rotateWorkerToken rotateManagerToken rotateManagerUnlockKey noOverwriteDirNonDir copyUIDGID noprune logs v h w
-  limit digests manifests type detachKeys one-shot shared-size username serveraddress time earlier
+  limit digests manifests type detachKeys one-shot shared-size serveraddress time earlier
 
   Spec PreviousSpec TaskTemplate ContainerSpec HostConfig NetworkingConfig Config Mounts BindOptions VolumeOptions
   TmpfsOptions ImageOptions DriverConfig Driver LogDriver LogConfig Healthcheck HealthCheck Secrets Configs File
@@ -47,10 +47,10 @@ export const SEALED_FIELDS = setOf(`
 /** The keys of these are names, and their values are classified by themselves. */
 export const BY_NAME = setOf('EndpointsConfig Containers HostFiles corrections');
 
-export const OWN_NAMES = setOf('Name Hostname Aliases Target');
+export const OWN_NAMES = setOf('Name Hostname Aliases Target username');
 
 /** Programs, or the user's prose, that may quote a value. */
-export const ECHOES = setOf('Message Err Error Warning Warnings message title answer left right filters echoes');
+export const ECHOES = setOf('Message Err Error Warning Warnings message title answer wrong left right filters echoes');
 
 export const SECRETS = setOf(
   'password identitytoken registrytoken auth SigningCAKey JoinToken UnlockKey Worker Manager',

@@ -18,7 +18,7 @@ const CLIENTS =
 /** These keep their words in a line whose request has succeeded. */
 const HELPERS =
   listOf(`echo printf sleep seq cd pushd popd ls cat mkdir rmdir rm cp mv touch tar chmod test [ true false :
-  wait source . read set unset shift break continue exit hostname tee nano vi vim edit pwd clear jobs fg base64`);
+  wait source . set unset shift break continue exit hostname tee nano vi vim edit pwd clear jobs fg base64`);
 /** So do these, if a pipe feeds them. */
 const FILTERS = listOf('grep egrep awk sed jq head tail cut sort uniq wc tr column tac paste less more');
 const DECLARATIONS = listOf('export declare local readonly');
@@ -154,6 +154,8 @@ class LineReader {
     }
     if ((program === 'echo' || program === 'printf') && output.to !== 'screen')
       return this.#printed(program, args, output);
+    // It takes a prompt and the names of variables.
+    if (program === 'read') return;
     const isHelper = HELPERS.includes(program) || (isFed && FILTERS.includes(program));
     if (DECLARATIONS.includes(program)) {
       for (const word of args)

@@ -176,7 +176,8 @@ export class PrivateValues {
   #learnNames(places: readonly Placed[]): void {
     for (const [text, { kind, isFilledIn }] of places) {
       if (kind === 'own-name' || (isFilledIn && !this.#options.hidesFilledNames)) this.#names.add(text);
-      if (kind === 'name' || kind === 'own-name') for (const word of text.split(/[\s=!,]+/)) this.#words.add(word);
+      if (kind === 'name' || kind === 'own-name')
+        for (const word of [...text.split(/[\s=!,]+/), ...text.split('/')]) this.#words.add(word);
     }
     for (const [text, { kind, key = '' }] of this.places) {
       if (kind === 'file') for (const part of [key, ...key.split('/')]) this.#words.add(part);

@@ -120,7 +120,7 @@ function mapScalar(text: string, path: Path, rewrite: Rewrite): string {
     const pair = splitSetting(text);
     if (pair) return `${pair[0]}=${mapTemplate(pair[1], settingPlace(kind, pair[0]), rewrite)}`;
     // A variable that is passed on from the shell.
-    if (/^\w+$/.test(text)) return rewrite(text, { kind: 'name' });
+    if (/^\w+$/.test(text)) return rewrite(text, { kind: 'own-name' });
   }
   const isCommand = field === 'command' || field === 'entrypoint';
   if (field === 'test' && isItem && /^(CMD(-SHELL)?|NONE)$/.test(text)) return text;

@@ -30,7 +30,7 @@ test('each version of a file, brackets, and lines that continue', async () => {
   await teacher.type('docker stack deploy \\\n  -c stack.yml site', 20);
   teacher.send({ type: 'terminal-drop', host: 'node1', files: [{ name: 'note', text: "it's\r\nhere" }] });
   await teacher.type('for name in a b; do\ndocker config create $name note\ndone');
-  const kept = await teacher.keep();
+  const kept = await teacher.keep(undefined, true);
   expect(kept.replay.difference).toBeNull();
   expect(titlesOf(kept)).toEqual(['The stack site', 'The stack site', 'Storing a and b in the swarm']);
   expect(kept.source).not.toContain('replicas: 1');
@@ -64,7 +64,9 @@ test('a pasted token, a login, an id, a prompt and Ctrl-C', async () => {
   await teacher.talk(40);
   await teacher.press('\x03');
   await teacher.type(`docker kill ${id.slice(0, 4)}`, 20);
-  const kept = await teacher.keep();
+  const { contents } = (await teacher.keep()).lecture;
+  expect(contents!.map(({ text }) => text)).toEqual(['echo hellp\x7fo']);
+  const kept = await teacher.keep(undefined, [contents![0]!.id]);
   expect(commandsOf(kept)).toEqual([
     'node1: docker swarm init',
     'node2: docker swarm join --token {{worker-token}} node1:2377',

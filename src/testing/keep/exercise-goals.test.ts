@@ -91,10 +91,13 @@ test('a health check is asked for with a command that can be copied, and a scrip
     "docker service create -d --name a --health-cmd 'test -d /' --health-interval 1s alpine sh -c 'date; sleep 999'",
     20,
   );
-  const { lesson, source } = await teacher.keep((draft) => ({
-    ...draft,
-    chapters: [{ ...draft.chapters[0], form: 'exercise', words: 'Do this:\n- one\n- two' }],
-  }));
+  const { lesson, source } = await teacher.keep(
+    (draft) => ({
+      ...draft,
+      chapters: [{ ...draft.chapters[0], form: 'exercise', words: 'Do this:\n- one\n- two' }],
+    }),
+    true,
+  );
   expect.soft(source).toContain("--health-cmd 'test -d /'");
   expect.soft(source).toContain('Do this:\n\n\\- one\n\n\\- two');
   const student = await new Student(challengeOf(lesson, 0)).begin(7);
@@ -108,10 +111,13 @@ test('a goal shows a command as it was typed, whatever Markdown would make of it
   const teacher = await Teacher.at('1+1');
   const script = 'echo *a* __b__ `date` [c](d); sleep 999';
   await teacher.type(`docker service create -d --name a alpine sh -c '${script}'`, 20);
-  const { lesson } = await teacher.keep((draft) => ({
-    ...draft,
-    chapters: [{ ...draft.chapters[0], form: 'exercise' }],
-  }));
+  const { lesson } = await teacher.keep(
+    (draft) => ({
+      ...draft,
+      chapters: [{ ...draft.chapters[0], form: 'exercise' }],
+    }),
+    true,
+  );
   const shown = lesson.steps[0]!.goals!.flatMap(({ say }) => readInline(say));
   expect(shown).toContainEqual({ kind: 'code', text: `sh -c '${script}'` });
 });

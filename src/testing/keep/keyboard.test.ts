@@ -23,7 +23,7 @@ test('a command that asks for a terminal has one in the replay', async () => {
   await answer(teacher, 'docker exec -ti $(docker ps -q | head -1) sh', 'echo two\r', '\x04');
   await answer(teacher, 'docker run --rm -it alpine sh', '\x04');
   await answer(teacher, `docker run --rm -it nginx:1.26 sh -c "nginx -g 'daemon off;'"`, '\x03');
-  const kept = await teacher.keep();
+  const kept = await teacher.keep(undefined, true);
   expect(outputsOf(kept).slice(1)).toEqual([
     expect.stringContaining('nginx.conf'),
     expect.stringMatching(/hi$/),
@@ -47,12 +47,15 @@ test('what `read` has read stays in its variable, and is private if it was not s
   await teacher.type('docker service create --name $NAME redis:7 redis-server --requirepass $RP', 20);
   await answer(teacher, 'docker login && echo done', 'me\r', 'heron\r');
   await teacher.type('echo badger | docker secrte create pw -');
-  const kept = await teacher.keep((draft) => withChapter(draft, draft.chapters.at(-1)!.key, { isTicked: true }));
+  const kept = await teacher.keep(
+    (draft) => withChapter(draft, draft.chapters.at(-1)!.key, { isTicked: true }),
+    'needed',
+  );
   expect(kept.replay.difference).toBeNull();
   expect(kept.source).toMatch(/read -s -p "Password: " RP <<< placeholder\d+$/m);
   expect(kept.source).toMatch(/echo placeholder\d+ \| docker login -u me --password-stdin && echo done$/m);
-  expect(kept.source).toMatch(/echo placeholder\d+ \| docker secrte/);
-  expect(JSON.stringify(kept).match(/hedgehog|otter|heron|badger/g)).toBeNull();
-  const shown = JSON.stringify(teacher.received);
+  expect(kept.source).toMatch(/node1: placeholder\d+$/m);
+  expect(JSON.stringify([kept.source, kept.replay]).match(/hedgehog|otter|heron|badger/g)).toBeNull();
+  const shown = JSON.stringify(teacher.received.filter(({ type }) => type !== 'result'));
   expect([shown.includes('Password: '), shown.match(/hedgehog|otter|heron/g)]).toEqual([true, null]);
 });

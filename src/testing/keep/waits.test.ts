@@ -11,7 +11,7 @@ vi.setConfig({ testTimeout: 60_000 });
 async function keptFrom(...lines: [line: string, seconds: number][]): Promise<Kept> {
   const teacher = await Teacher.at('3+2');
   for (const [line, seconds] of lines) await teacher.type(line, seconds);
-  return teacher.keep();
+  return teacher.keep(undefined, true);
 }
 
 const lastOutputOf = ({ replay }: Kept): string => replay.chapters.at(-1)!.commands.at(-1)!.output.join('\n');
@@ -64,7 +64,7 @@ test('a server listens when a page is opened', async () => {
   const page = outsideCall('node1', 80);
   const visit = { ...page, request: { ...page.request, headers: { Accept: 'text/html' } } };
   await Promise.all([teacher.call({ call: 'browse', channel: 1, connect: visit }), teacher.talk(5)]);
-  const student = await (await new LectureStudent((await teacher.keep()).lesson).open()).enter(1);
+  const student = await (await new LectureStudent((await teacher.keep(undefined, true)).lesson).open()).enter(1);
   const connect = { ...page, request: { ...page.request, headers: { 'User-Agent': 'Mozilla/5.0' } } };
   expect((await student.page.call({ call: 'browse', channel: 1, connect })).result).toMatchObject({ ok: true });
 });

@@ -13,8 +13,8 @@ import type { GeneratedFile } from './generated-file.ts';
 
 /** A talk is made of scenes. */
 const FOLDERS = ['src/content/lessons/course', 'src/content/talks/scenes'];
-/** What the pages of the examples send when they are opened and used in the Browser. */
-const VISITS = ['/', '/favicon.ico', 'vote=a', 'vote=b'];
+/** What the pages of the examples send from the Browser, and what leaves a container's shell. */
+const UNWRITTEN = ['/', '/favicon.ico', 'vote=a', 'vote=b', 'exit'];
 
 /** Prose is left out, so that rewording a lesson does not change the list. */
 function workOf({ start, setup = [], steps }: Lesson): unknown {
@@ -44,7 +44,7 @@ export function generate(): GeneratedFile[] {
 
 // biome-ignore format: generated
 export const BUILT_IN: Readonly<Record<'values' | 'secrets' | 'words', readonly string[]>> = {
-  values: ${listed([...values, ...VISITS])},
+  values: ${listed([...values, ...UNWRITTEN])},
   secrets: ${listed(secrets)},
   words: ${listed(words)},
 };
