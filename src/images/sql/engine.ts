@@ -139,6 +139,7 @@ function checkRequest(session: Session, statements: readonly string[]): void {
 
 function run(session: Session, text: string): SqlResult {
   spend(session, text.length);
+  if (text === '\\gexec' && !isMysql(session)) return runResult(session);
   const [, head, lines] = /^(COPY [^;]{1,2000} FROM stdin);[^\n]*\n(.*)\\\.$/is.exec(text) ?? [];
   const served = runServerStatement(session, text);
   if (served) return served;
@@ -158,6 +159,21 @@ function run(session: Session, text: string): SqlResult {
   // MySQL cannot roll back a definition, and commits what came before it.
   if (isMysql(session) && /^(CREATE|ALTER|DROP|TRUNCATE)/.test(result.tag)) commit(session);
   return result;
+}
+
+/** psql's `\gexec` runs the cells of the last result, instead of printing them. */
+function runResult(session: Session): SqlResult {
+  const { outcomes } = session.script;
+  const last = outcomes.at(-1);
+  if (!last?.ok) return done('');
+  const cells = last.rows.flat().filter((cell) => cell !== null);
+  outcomes[outcomes.length - 1] = { ok: true, ...done('') };
+  return done(
+    cells
+      .flatMap((cell) => SPLITTERS.postgres(String(cell)))
+      .map((statement) => run(session, statement).tag)
+      .join('\n'),
+  );
 }
 
 function failureOf(session: Session, statement: string, error: SqlError | NotSimulated): SqlOutcome {
