@@ -9,7 +9,7 @@ import { SECOND } from '../../sandbox/copy/trial.ts';
 import { isChange } from '../../sandbox/history/action-log.ts';
 import { INTERRUPTED } from '../../shell/os/exit-status.ts';
 import { MAX_WAIT_SECONDS } from '../format/move.ts';
-import { GLANCE, onClock } from '../recording/line-times.ts';
+import { GLANCE } from '../recording/line-times.ts';
 import type { Observed } from './class-run.ts';
 import { BEFORE_ANY_ACTION, inputsOf, type Remarks } from './lecture-actions.ts';
 import { commandTitle, requestSubject, type Subject, subjectOf } from './subject.ts';
@@ -209,7 +209,7 @@ function chapterOf({ subject, names, members, follows }: Group, { shown }: Remar
 function linesOf({ move, action, until, activeUntil, isHeld }: Observed): [move: string, at: Micros | null][] {
   if (move === null) return [];
   const busy = Math.max(until, activeUntil) - action.at;
-  const line: [string, Micros] = [move, onClock(action.at)];
+  const line: [string, Micros] = [move, action.at];
   if (isHeld || busy < GLANCE / 2) return [line];
   // Round numbers keep a link short.
   const seconds = busy < 1.5 * SECOND ? 2 : Math.ceil((busy / SECOND + 1) / 5) * 5;

@@ -10,7 +10,6 @@ import { saveSession } from '../../sandbox/saved/saved-branches.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import { withTime } from '../format/move.ts';
-import { onClock } from '../recording/line-times.ts';
 import { chaptersOf } from './chapters.ts';
 import { observeClass } from './class-run.ts';
 import { clusterStateOf } from './cluster-state.ts';
@@ -35,7 +34,7 @@ export async function readLecture(
   const clients = first?.kind === 'load-start' && countUserInputs([first]) === 0 ? first : null;
   const actions = clients ? all.slice(1) : all;
   const setup = clients?.order.visitors && {
-    setup: [withTime(`visitors ${clients.order.perSecond}`, onClock(clients.at))],
+    setup: [withTime(`visitors ${clients.order.perSecond}`, clients.at)],
   };
 
   const world = platform.createWorld({ ...played.start, earlier: played.earlier ?? [] });
@@ -48,7 +47,7 @@ export async function readLecture(
     chapters,
     actions: observed.filter(({ move, url }) => move !== null || url).length,
     end: clusterStateOf(world),
-    endsAt: onClock(world.now),
+    endsAt: world.now,
     unsteady,
   };
 }

@@ -35,7 +35,7 @@ interface Played extends ReplayedChapter {
 }
 
 /**
- * The lines lack the class's false starts, and their times are rounded. If that decides a race the other way, the lesson
+ * The lines lack the class's false starts and its Browser's requests. If that decides a race the other way, the lesson
  * is steered as on another engine. Throws `BadLesson` if the chapters are more than a lesson can hold.
  */
 export async function replayChapters(

@@ -6,13 +6,8 @@ import { isWatching, type RecordedLine } from '../format/recording.ts';
 
 type Lines = readonly RecordedLine[];
 
-const MILLISECOND: Micros = 1000;
-
 /** An action is watched for this long, unless a wait follows it. */
 export const GLANCE: Micros = SECOND;
-
-/** A finer time would only lengthen a link. */
-export const onClock = (at: Micros): Micros => Math.ceil(at / MILLISECOND) * MILLISECOND;
 
 export const actionBefore = (lines: Lines, index: number): Move | undefined =>
   lines.findLast(({ move }, other) => other < index && !isWatching(move))?.move;

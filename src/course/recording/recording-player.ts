@@ -11,7 +11,7 @@ import { SECOND } from '../../sandbox/copy/trial.ts';
 import { type Move, resolveHostPlaceholders, tokenMark } from '../format/move.ts';
 import { isWatching, type RecordedLine, stretchOf } from '../format/recording.ts';
 import { COLUMNS, COMMAND_SECONDS, ImpossibleMove, MovePlayer, SECONDS_AFTER_MOVE } from '../trials/move-player.ts';
-import { actionBefore, dueTimeOf, onClock, waitedAfter, watchedUntil } from './line-times.ts';
+import { actionBefore, dueTimeOf, waitedAfter, watchedUntil } from './line-times.ts';
 
 export interface LineEnd {
   outcome: LineOutcome;
@@ -77,7 +77,7 @@ export class RecordingPlayer extends MovePlayer {
     if (due !== null) return this.passUntil(due);
     await this.awaitLast();
     const before = actionBefore(lines, next);
-    const at = onClock(before?.kind === 'command' ? Math.max(world.now, before.at! + 1) : world.now);
+    const at = before?.kind === 'command' ? Math.max(world.now, before.at! + 1) : world.now;
     await this.passUntil(at);
     if (line.move.at !== undefined) lines[next] = { ...line, move: { ...line.move, at } };
   }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readLessonFile } from '../format/lesson-formats.ts';
 import { talkOfLesson } from './lesson-talk.ts';
+import { readTalk } from './read-talk.ts';
 import { positionsOf } from './talk.ts';
 
 const STEPS = ['node1: docker node ls', '!power-off node2\nwait 25', 'node1: docker node ls', 'node1: docker ps']
@@ -16,4 +17,9 @@ test('a range waits before its first step, and ends with its last', () => {
 test('a range of a lecture plays from its whole recording', () => {
   const [stop] = talkOfLesson(lesson('lecture: true\n'), 0, 1).stops;
   expect(stop).toMatchObject({ scene: { steps: { length: 2 }, recording: { lines: { length: 5 } } } });
+});
+
+test('a lecture that is opened as a talk has its recording too', () => {
+  const [stop] = readTalk(lesson('lecture: true\n').source!, 'own', () => undefined).stops;
+  expect(stop).toMatchObject({ scene: { recording: { lines: { length: 5 } } } });
 });

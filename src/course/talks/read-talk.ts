@@ -13,6 +13,7 @@ import { readStep } from '../format/markdown/read-step.ts';
 import { readYaml } from '../format/markdown/read-yaml.ts';
 import { incidentWithId } from '../incidents/incident.ts';
 import { MERGED_LESSONS, outline } from '../outline.ts';
+import { demoOf } from './demo.ts';
 import { SCENE_IDS, type Scene } from './scene.ts';
 import { type Stop, type Talk, talkOfScene } from './talk.ts';
 
@@ -63,7 +64,7 @@ const SCENE_BLOCKS = ['step', 'setup', 'do', 'run', 'goals', 'hints', 'solution'
 /** A file with neither `swarmscopeTalk` nor a `stop` or `scene` block is one scene. Throws `BadLesson`. */
 export function readTalk(file: string, id: string, sceneWithId: SceneLookup): Talk {
   const source = file.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
-  if (!/^(swarmscopeTalk *:|`{3,}(stop|scene) *$)/m.test(source)) return talkOfScene(readMarkdownLesson(source, id));
+  if (!/^(swarmscopeTalk *:|`{3,}(stop|scene) *$)/m.test(source)) return talkOfScene(readScene(source, id));
   if (source.length > MAX_LESSON || lineCount(source) > MAX_LINES) throw new BadLesson(t`This file is too large.`);
   const [head, opening = '', yaml = ''] = FRONT_MATTER.exec(source) ?? [];
   if (head === undefined) throw new LessonMistake(1, t`A talk begins with its title between two lines of “---”.`);
@@ -79,6 +80,12 @@ export function readTalk(file: string, id: string, sceneWithId: SceneLookup): Ta
     readStop(tokens[at] as Located<Tokens.Heading>, tokens.slice(at + 1, headings[index + 1]), sceneWithId),
   );
   return { id, title, about, ...(address && { address }), stops };
+}
+
+/** A kept lecture is played from its recording. */
+function readScene(source: string, id: string): Scene {
+  const lesson = readMarkdownLesson(source, id);
+  return lesson.isLecture ? demoOf(lesson) : lesson;
 }
 
 function readStop(heading: Located<Tokens.Heading>, tokens: readonly Located[], sceneWithId: SceneLookup): Stop {
@@ -124,5 +131,5 @@ function onlyBlock(tokens: readonly Located[], name: string): Located<Tokens.Cod
 function readInlineScene({ token, line }: Located<Tokens.Code>): Scene {
   if (!FRONT_MATTER.test(token.text))
     throw new LessonMistake(line + 1, t`A scene begins with its title and settings between two lines of “---”.`);
-  return readMarkdownLesson(`${'\n'.repeat(line)}${token.text}\n`, `line-${line}`);
+  return readScene(`${'\n'.repeat(line)}${token.text}\n`, `line-${line}`);
 }

@@ -6,6 +6,7 @@ import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.t
 import { clusterStateOf, differingNames } from '../../course/keep/cluster-state.ts';
 import { tickedOf } from '../../course/keep/draft.ts';
 import { ENGINE_VERSION } from '../../protocol/earlier-rules.ts';
+import type { TraceEvent } from '../../protocol/events.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { verdictOf } from '../../ui/features/keep/verdict.ts';
 import { LECTURES, type Lecture } from '../gallery/lectures.ts';
@@ -61,6 +62,16 @@ test('a later engine is steered to the leaders and the placement of the class', 
   const student = await takeLecture(readMarkdownLesson(source.replace(/engine: \d+/, 'engine: 1'), ''));
   expect([student.world.isSteered, student.differences]).toEqual([true, []]);
   expect(differingNames(lecture.end, clusterStateOf(student.world))).toEqual([]);
+});
+
+test('a lecture without false starts is recorded event for event', async () => {
+  const teacher = await Teacher.at('first-swarm');
+  await teacher.type('docker service scale web=8', 20.123456);
+  await teacher.type('docker-machine kill node1', 70.654321, 'node2');
+  const inClass = (await teacher.call({ call: 'events', limit: 50_000 })).events;
+  const { world } = await takeLecture((await teacher.keep()).lesson);
+  const brief = ({ at, kind }: TraceEvent): string => `${at} ${kind}`;
+  expect([...world.events()].map(brief)).toEqual(inClass.filter(({ at }) => at <= world.now).map(brief));
 });
 
 test('a node that is back before it is marked Down keeps its task, however long a student pauses', async () => {

@@ -35,7 +35,7 @@ test('a lecture of 40 typed commands', { timeout: 240_000 }, async () => {
   const teacher = await Teacher.at(start, host);
   // Nobody talks for a round number of seconds.
   for (const [index, { type, seconds, on }] of typed.entries())
-    await teacher.type(type, seconds + Math.round(3000 * Math.sin(index) ** 2) / 1000, on);
+    await teacher.type(type, seconds + 3 * Math.sin(index) ** 2, on);
   const { source, lesson } = await teacher.keep();
   const packed = packLesson(withoutDerived(source));
   const opened = readLessonFile(unpackLesson(packed), 'own');

@@ -5,9 +5,10 @@ import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.t
 import { clusterStateOf } from '../../course/keep/cluster-state.ts';
 import { playtest } from '../../course/playtest/playtest.ts';
 import { localPlatform } from '../../node/library/local-session.ts';
+import { readFault } from '../../protocol/fault-syntax.ts';
 import { outsideCall } from '../../protocol/outside-call.ts';
 import { restoreWorld } from '../../sandbox/simulation/world.ts';
-import { endForStudent, LectureStudent } from './student-pace.ts';
+import { endForStudent, LectureStudent, takeLecture } from './student-pace.ts';
 import { type Kept, Teacher } from './teacher.ts';
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
@@ -69,6 +70,16 @@ test('a line that a teacher adds without a time follows the one before it', asyn
     'network added': 'created',
     'service web': kept.lecture.end['service web'],
   });
+});
+
+test('Raft moves, between which no time passes, are played in their order', async () => {
+  const teacher = await Teacher.at('3+0');
+  const faults = ['raft-hold', 'raft-timeout node3', 'raft-deliver-all'];
+  for (const text of faults) await teacher.call({ call: 'fault', fault: readFault(text) });
+  const { lesson, lecture, replay } = await teacher.keep();
+  const { world } = await takeLecture(lesson);
+  const { now, eventCount } = await teacher.snapshot();
+  expect([lecture.actions, replay.difference, world.now, world.lastEventId]).toEqual([3, null, now, eventCount]);
 });
 
 test('the playtest follows the recording, and names a line that is not possible', async () => {

@@ -1,5 +1,5 @@
 // @module-tag slow
-/** The lectures that 2.0.0 kept on the student's clock, with their links, a draft, results and a student's cluster. */
+/** The lectures that 2.0.0 kept on the student's clock, with their links, a draft, results and a student's cluster, and a later one. */
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { solutionOf } from '../../course/format/lesson.ts';
@@ -32,6 +32,11 @@ test.each(['quorum', 'moment', 'blog'])('the lecture %s opens whole, and ends as
     ).toEqual(facts.steps);
   const { world, differences } = await takeLecture(linked);
   expect([differences, differingNames(facts.end, clusterStateOf(world))]).toEqual([[], []]);
+});
+
+test('a lecture that is a recording ends as its class did', async () => {
+  const { world, differences } = await takeLecture(readLessonFile(sample('recording.lesson.md'), 'own'));
+  expect([differences, clusterStateOf(world)]).toEqual([[], JSON.parse(sample('recording.facts.json')).end]);
 });
 
 test('a lecture that cannot end as it did says so', async () => {

@@ -12,7 +12,7 @@ import { printNote } from '../../state/terminal-sessions.ts';
 import { call } from '../../state/worker-client.ts';
 import { type LessonState, useLesson } from '../store/lesson-store.ts';
 import { noteLessonFiles } from './learner-files.ts';
-import { latestSnapshot, waitForLatestSnapshot } from './lesson-moves.ts';
+import { HELD_MOVE_DELAY_MS, latestSnapshot, waitForLatestSnapshot } from './lesson-moves.ts';
 import { hasLeftRecording, openRecording, playLines, reachLine, useRecording } from './recording-player.ts';
 import { pauseUntilAction, playUnlessHeld } from './step-presentation.ts';
 import { sendStepRequest } from './step-request.ts';
@@ -84,6 +84,12 @@ export async function playChapterLines(
   abandon: AbortSignal,
 ): Promise<boolean> {
   let isPlayed = false;
+  let isFirst = true;
+  const announce = async (move: Move): Promise<void> => {
+    if (!isFirst && (await latestSnapshot()).raftHold) await new Promise((end) => setTimeout(end, HELD_MOVE_DELAY_MS));
+    isFirst = false;
+    showAction(move);
+  };
   holdTime();
   await sendStepRequest(async () => {
     isPlayed = await playLines(
@@ -101,7 +107,7 @@ export async function playChapterLines(
   return isPlayed;
 }
 
-function announce(move: Move): void {
+function showAction(move: Move): void {
   // On a phone, the terminal would cover half of the view.
   if (move.kind === 'command') (isPhoneNow() ? setTerminalHost : showTerminal)(move.host);
   else if (move.kind === 'request') printRequest(move.host, move.port);

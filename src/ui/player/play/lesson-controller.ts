@@ -90,7 +90,7 @@ import {
   restoreFiles,
   withFilesPreserved,
 } from './learner-files.ts';
-import { interruptHosts, latestSnapshot, performMoves, runSetup } from './lesson-moves.ts';
+import { HELD_MOVE_DELAY_MS, interruptHosts, latestSnapshot, performMoves, runSetup } from './lesson-moves.ts';
 import { noteSolutionShown, recordCompletion } from './lesson-record.ts';
 import { type RestoreReason, resumeDrift, setRestored } from './obstacle-store.ts';
 import { hasDrifted, stopWatchingObstacles, watchObstacles } from './obstacle-watch.ts';
@@ -345,7 +345,7 @@ export async function resumeLesson(
   if (!hasLostPuzzleStart) {
     resumeDrift(index, readDrift(saved.drift));
     startVisit(index, furthestVisit ?? {});
-    if (snapshot.raftHold || review) pauseUntilAction();
+    if (snapshot.raftHold || review || isChapter(lesson, lesson.steps[index])) pauseUntilAction();
     resumeChallenge();
     const shown = visitOf(get()).start ?? snapshot;
     if (stepIndex < length) applyStepSettings({ ...stepSettingsOf(lesson, stepIndex, shown), view, url: null });
@@ -497,16 +497,13 @@ async function recordOpeningEnd(): Promise<void> {
   if (history) updateVisit(reached, { history: { ...history, openedAfter: eventCount } });
 }
 
-/** The real time before each move that Show me makes while messages are held. */
-const SOLUTION_MOVE_DELAY_MS = 1500;
-
 async function playMoves(moves: readonly Move[], busy: 'running' | 'showing', signal: AbortSignal): Promise<void> {
   const { start } = visitOf(get());
   setBusy(busy);
   const resolved = start ? moves.map((move) => resolveHostPlaceholders(move, start)) : moves;
   if (busy === 'showing') interruptHosts(resolved);
   try {
-    await unlessAborted(signal, performMoves(resolved, signal, busy === 'showing' ? SOLUTION_MOVE_DELAY_MS : 0));
+    await unlessAborted(signal, performMoves(resolved, signal, busy === 'showing' ? HELD_MOVE_DELAY_MS : 0));
   } finally {
     if (!signal.aborted) setBusy(null);
   }

@@ -147,6 +147,9 @@ export function interruptHosts(moves: readonly Move[]): void {
   for (const host of hosts) send({ type: 'terminal-interrupt', host });
 }
 
+/** The real time before each move that is shown while messages are held, because no virtual time separates them. */
+export const HELD_MOVE_DELAY_MS = 1500;
+
 /** Performs actions one after the other. While Raft messages are held, it waits `pauseMs` before each fault. */
 export async function performMoves(moves: readonly Move[], signal: AbortSignal, pauseMs = 0): Promise<void> {
   for (const [index, move] of moves.entries()) {

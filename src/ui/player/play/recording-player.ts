@@ -52,6 +52,7 @@ export async function playLines(
     for (let line = first; line < end; line++) {
       if (abandon.aborted || !(await reachLine(line, true)) || abandon.aborted) return false;
       await announce(resolveHostPlaceholders(lines[line]!.move, start));
+      if (abandon.aborted) return false;
       const { until } = await call({ call: 'begin-line', line });
       if (until === null) return false;
       await watchUntil(until, { ...signals, abandon });
