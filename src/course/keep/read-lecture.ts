@@ -9,6 +9,7 @@ import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { saveSession } from '../../sandbox/saved/saved-branches.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
 import { withTime } from '../format/move.ts';
 import { chaptersOf } from './chapters.ts';
 import { observeClass } from './class-run.ts';
@@ -18,14 +19,14 @@ import { actionsIn } from './lecture-actions.ts';
 
 /**
  * The lesson gets its words from `masked`. `played` is the same history in the form that replays as the class saw it,
- * which may take its private values.
+ * which may take its private values. `world` is where its replay has ended, which is no earlier than the history does.
  */
 export async function readLecture(
   masked: SavedSession,
   played: SavedSession,
   platform: SandboxPlatform,
   yieldIfDue: () => Promise<void>,
-): Promise<Lecture> {
+): Promise<{ lecture: Lecture; world: World }> {
   const { actions: all, remarks } = actionsIn(masked.inputs, new Set(masked.outcome?.rejected));
   const { decisions: _decisions, ...start } = masked.start;
   const isNamed = deepEqual({ ...scenarioNamed(start.name), title: '' }, { ...start, title: '' });
@@ -41,7 +42,7 @@ export async function readLecture(
   const { observed, unsteady } = await observeClass(played, actions, world, yieldIfDue);
   const chapters = chaptersOf(observed, remarks);
   const moves = chapters.flatMap((chapter) => chapter.moves);
-  return {
+  const lecture: Lecture = {
     opening: isNamed ? { start: start.name, ...setup } : await savedOpening(start, clients ? [clients] : [], platform),
     decisions: decisionsToKeep(world, moves, unsteady),
     chapters,
@@ -50,6 +51,7 @@ export async function readLecture(
     endsAt: world.now,
     unsteady,
   };
+  return { lecture, world };
 }
 
 async function savedOpening(
