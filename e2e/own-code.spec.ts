@@ -35,3 +35,20 @@ test('the simulation waits while the engine cannot be downloaded @long', async (
   await expect(notice).toHaveCount(0);
   expect(swarm.errors.splice(0).filter((error) => error.startsWith('uncaught'))).toEqual([]);
 });
+
+// The browser's own stack must hold whatever QuickJS allows, or the outcome would depend on the browser.
+test('endless recursion is an error that the program can catch @long', async ({ swarm }) => {
+  await swarm.open();
+  const ways = [
+    '(function f() { f() })()',
+    '(function f() { [1].map(f) })()',
+    '(function f() { [1, 2].sort(f) })()',
+    'JSON.parse(\\"[\\".repeat(1e5))',
+    'JSON.stringify(Array(1e5).fill().reduce((all) => [all], []))',
+    'eval(\\"(\\".repeat(1e5))',
+  ];
+  for (const way of ways) {
+    const line = `docker run -q --rm node:26-alpine node -e "try { ${way} } catch { console.log('caught') }"`;
+    expect((await swarm.run('node1', line)).screen.trim(), way).toBe('caught');
+  }
+});

@@ -79,6 +79,7 @@ function socketsOf(
       if (isClient && side !== 'server') fabric.close(connection);
       else fabric.hangUp(connection);
     },
+    isOpen: (connection) => fabric.state.flows.has(connection),
     connect: (token, target, request, options: ConnectOptions = {}) =>
       fabric.open({
         origin: self,

@@ -224,6 +224,7 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
     },
     respond: sockets.respond,
     push: sockets.push,
+    isOpen: sockets.isOpen,
     hangUp: (connection, side) => {
       process.connections = process.connections.filter((one) => one !== connection);
       sockets.hangUp(connection, side);

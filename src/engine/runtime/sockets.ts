@@ -133,6 +133,8 @@ export interface Sockets {
   push(connection: number, body: string): void;
   /** Ends a connection, from either side. A container that is connected to itself acts as the client, unless it says so. */
   hangUp(connection: number, side?: 'server'): void;
+  /** Returns false once a connection has ended. `hungUp` does not report a client's timeout unless it was held. */
+  isOpen?(connection: number): boolean;
   /** Opens a connection, sends a request and returns the connection. The result goes to `answer(token, result)`. */
   connect(token: string, target: FlowTarget, request: AppRequest, options?: ConnectOptions): number;
   /** Sends another request on a held connection, to the same task. */

@@ -3,8 +3,18 @@ import { milliseconds } from '../../engine/kernel/time.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import type { FlowResult } from '../../engine/runtime/sockets.ts';
 import { unixMs } from '../servers/http-server.ts';
-import type { GuestEvent } from './bridge.ts';
+import type { GuestEvent, Message } from './bridge.ts';
 import type { Effect, Run } from './process-state.ts';
+
+const MOST_OPEN = 1024;
+const MOST_UNSENT_BYTES = 16 * 2 ** 20;
+
+const sizeOf = ({ body }: Message): number => 200 + body.length;
+
+/** Returns true if the simulator cannot afford this effect. */
+export function isOverloaded({ opened, unsent }: Run, [name]: Effect): boolean {
+  return name === 'connect' ? Object.keys(opened).length >= MOST_OPEN : unsent > MOST_UNSENT_BYTES;
+}
 
 export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effect, ['exit', number]>): void {
   const { sockets } = context;
@@ -33,14 +43,17 @@ export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effe
       return;
     }
     case 'send':
-      if (own?.queue) own.queue.push(effect[2]);
-      else if (own) {
+      if (own?.queue) {
+        own.queue.push(effect[2]);
+        run.unsent += sizeOf(effect[2]);
+      } else if (own) {
         own.queue = [];
         sockets.send(own.connection, token, effect[2]);
       }
       return;
     case 'close':
       if (own) sockets.hangUp(own.connection);
+      for (const message of own?.queue ?? []) run.unsent -= sizeOf(message);
       delete run.opened[id];
       return;
     case 'lookUp':
@@ -53,6 +66,7 @@ export function answered(context: ProgramContext, run: Run, id: number, result: 
   const own = run.opened[id];
   if (!own) return null;
   const next = result.ok && own.queue?.shift();
+  if (next) run.unsent -= sizeOf(next);
   if (!result.ok || !own.isHeld) carryOut(context, run, ['close', id]);
   else if (next) context.sockets.send(own.connection, run.prefix + id, next);
   else own.queue = null;

@@ -24,7 +24,7 @@ const resultOf = (result: WriteResult): FileResult<null> =>
 /** `access` lends the files for one call. */
 export function fileCalls(
   run: Run,
-  access: <Value>(use: (files: ContainerFiles) => FileResult<Value>) => FileResult<Value>,
+  access: <Value>(path: string, use: (files: ContainerFiles) => FileResult<Value>) => FileResult<Value>,
 ): FileCalls {
   const store = (bytes: number, write: () => WriteResult): FileResult<null> => {
     if (bytes > 0 && run.stored + bytes > MOST_STORED) return { error: 'ENOSPC' };
@@ -34,19 +34,19 @@ export function fileCalls(
   };
   return {
     readFile: (path) =>
-      access<string>((files) => {
+      access<string>(path, (files) => {
         const value = files.read(path);
         if (value !== null) return { value };
         return { error: files.isDenied(path) ? 'EACCES' : files.isKnownFolder(path) ? 'EISDIR' : 'ENOENT' };
       }),
     writeFile: (path, text, append) =>
-      access((files) => {
+      access(path, (files) => {
         const before = files.stat(path)?.text?.length;
         const growth = text.length + (before === undefined ? ENTRY_BYTES : append ? 0 : -before);
         return store(growth, () => files.write(path, text, append));
       }),
     stat: (path) =>
-      access<FileStatus>((files) => {
+      access<FileStatus>(path, (files) => {
         const node = files.stat(path);
         if (!node) return { error: 'ENOENT' };
         const { text, mode, uid, gid, writtenAt } = node;
@@ -65,14 +65,16 @@ export function fileCalls(
         };
       }),
     list: (path) =>
-      access<string[]>((files) => {
+      access<string[]>(path, (files) => {
         const value = files.list(path);
         return value ? { value } : { error: files.stat(path) ? 'ENOTDIR' : 'ENOENT' };
       }),
     makeFolder: (path, recursive) =>
-      access((files) => store(files.stat(path) ? 0 : ENTRY_BYTES, () => files.makeFolder(path, recursive))),
+      access(path, (files) =>
+        store(files.stat(path) ? 0 : ENTRY_BYTES * path.split('/').length, () => files.makeFolder(path, recursive)),
+      ),
     remove: (path, recursive) =>
-      access((files) =>
+      access(path, (files) =>
         store(-ENTRY_BYTES - (files.stat(path)?.text?.length ?? 0), () => files.remove(path, recursive)),
       ),
   };

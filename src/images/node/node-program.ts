@@ -8,7 +8,7 @@ import { CTRL_C, type Program, type ProgramContext } from '../../engine/runtime/
 import { fatalSignalNumber } from '../../engine/runtime/signals.ts';
 import { NODE } from '../servers/stand-in.ts';
 import type { GuestEvent } from './bridge.ts';
-import { answered, carryOut, closeAll } from './connections.ts';
+import { answered, carryOut, closeAll, isOverloaded } from './connections.ts';
 import type { Outcome } from './machine/machine.ts';
 import { nodeRuntime } from './node-runtime.on-demand.ts';
 import { type Plan, planOf, whyStandIn } from './plan.ts';
@@ -19,14 +19,10 @@ import { note, Turn, WAKE } from './turn.ts';
 const NEXT_STEP = 'next';
 const FREE = 'free';
 const STARTUP = milliseconds(40);
-/** A shorter computation delays nothing, so that a request and its calls stay one trace. */
-const NOTICEABLE = milliseconds(20);
 /** Node.js needs this much besides its heap. */
 const OWN_BYTES = 12 * 2 ** 20;
-/** Limits on the requests that wait for a busy program, and on its own connections and their unsent messages. */
+/** Node's default backlog, for the requests that wait for a busy program. */
 const MOST_WAITING = 511;
-const MOST_OPEN = 1024;
-const MOST_QUEUED = 20_000;
 const CHILD_PID = 18;
 
 export const node: Program<NodeState> = {
@@ -47,20 +43,17 @@ export const node: Program<NodeState> = {
     else if (run && kind === run.prefix + FREE) resume(context, state, run);
   },
   request(context, state, { connection, port, peer, hold, request }) {
+    noticeTimeouts(context, state, false);
     const { run } = state;
     const { protocol, method, path, host, headers, body } = request;
     // A server without TLS drops a client that begins a handshake.
     if (!run || request.tls || (run.waiting?.events.length ?? 0) >= MOST_WAITING)
-      return context.sockets.hangUp(connection);
+      return context.sockets.hangUp(connection, 'server');
     run.served[connection] = hold;
     const message = { protocol, method, path, host, headers, body };
     deliver(context, state, { kind: 'request', connection, port, peer, message, hold });
   },
-  hungUp(context, state, connection) {
-    if (!state.run || !(connection in state.run.served)) return;
-    delete state.run.served[connection];
-    deliver(context, state, { kind: 'hung-up', connection });
-  },
+  hungUp,
   answer: (context, state, token, result) =>
     reply(context, state, token, (run, id) => answered(context, run, id, result)),
   chunk: (context, state, token, body) =>
@@ -98,6 +91,7 @@ const isFirstProcess = ({ isChild, config }: ProgramContext, { parent }: NodeSta
 /** npm passes on the two signals that stop a program. Simplified: it passes on the others too. */
 function signal(context: ProgramContext, state: NodeState, name: string): boolean {
   const number = fatalSignalNumber(name);
+  noticeTimeouts(context, state, true);
   if (state.run?.listens.includes(`SIG${name}`)) deliver(context, state, { kind: 'signal', name: `SIG${name}` });
   else if (number === undefined || isFirstProcess(context, state)) return false;
   else if (state.parent !== 'npm') end(context, state, 128 + number);
@@ -106,6 +100,24 @@ function signal(context: ProgramContext, state: NodeState, name: string): boolea
     end(context, state, 1);
   }
   return true;
+}
+
+function hungUp(context: ProgramContext, state: NodeState, connection: number): void {
+  if (!state.run || !(connection in state.run.served)) return;
+  delete state.run.served[connection];
+  deliver(context, state, { kind: 'hung-up', connection });
+}
+
+/**
+ * Simplified: the program learns of clients that have given up only with the next request or signal. Unless it `checksAll`,
+ * this stops at the oldest one that still waits.
+ */
+function noticeTimeouts(context: ProgramContext, state: NodeState, checksAll: boolean): void {
+  const served = state.run?.served ?? {};
+  for (const key in served) {
+    if (context.sockets.isOpen?.(Number(key)) === false) hungUp(context, state, Number(key));
+    else if (!checksAll && !served[key]) return;
+  }
 }
 
 function nextStep(context: ProgramContext, state: NodeState): void {
@@ -125,7 +137,7 @@ function nextStep(context: ProgramContext, state: NodeState): void {
     prefix: `${state.steps.length}/`,
     memory: nodeRuntime().machines().newMemory(modules),
     ...{ listens: [], notes: [], busyUntil: 0, waiting: null, ports: [], served: {}, opened: {} },
-    ...{ drainsAt: { stdout: 0, stderr: 0 }, stored: 0 },
+    ...{ drainsAt: { stdout: 0, stderr: 0 }, stored: 0, unsent: 0 },
   };
   deliver(context, state, startEvent(context, step, isFirstProcess(context, state) ? 1 : CHILD_PID));
 }
@@ -154,15 +166,16 @@ function deliver(context: ProgramContext, state: NodeState, event: GuestEvent): 
   const machine = pool.machineFor(run.memory);
   const turn = new Turn(context, run, machine);
   const outcome = machine.deliver(event, turn.host());
-  run.busyUntil = turn.now;
+  const { now, busyUntil } = turn;
+  run.busyUntil = busyUntil;
   const code = outcome.kind === 'done' ? exceededLimit(context, machine.heapBytes) : exitCodeOf(context, run, outcome);
   if (code !== null) turn.effects.push(['exit', code]);
   if (outcome.kind !== 'done' || code !== null) release(run);
   // What an endless loop was about to send would have waited for the event loop.
   if (outcome.kind === 'endless') return;
-  if (run.busyUntil - context.now < NOTICEABLE) return takeEffect(context, state, run, turn.effects);
+  if (now === context.now) return takeEffect(context, state, run, turn.effects);
   run.waiting = { events: [], effects: turn.effects };
-  context.schedule(run.busyUntil - context.now, run.prefix + FREE);
+  context.schedule(now - context.now, run.prefix + FREE);
 }
 
 function resume(context: ProgramContext, state: NodeState, run: Run): void {
@@ -186,11 +199,6 @@ function takeEffect(context: ProgramContext, state: NodeState, run: Run, effects
     carryOut(context, run, effect);
   }
   passInput(context, state);
-}
-
-function isOverloaded({ opened }: Run, [name, id]: Effect): boolean {
-  if (name === 'send') return (opened[id]?.queue?.length ?? 0) >= MOST_QUEUED;
-  return name === 'connect' && Object.keys(opened).length >= MOST_OPEN;
 }
 
 /** Returns the exit code if the kernel kills the process for its memory. */

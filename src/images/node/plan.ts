@@ -24,12 +24,13 @@ const NPM_SCRIPT =
   /^(?:npm (?:run(?:-script)? (\S+)|(start|test))|yarn (?:run )?(?!install$|add |global )(\S+))(?: |$)/;
 /** Steps that may leave files which the simulated build does not have. */
 const GENERATES = /\b(npm run|yarn (run )?build|pnpm|npx|tsc|git|curl|wget|tar|unzip|make|node)\b(?![:/])|--from=/;
-const IMPORT = /(?:\brequire\s*\(|\bimport\s*\(?|\bfrom)\s*(['"`])([^'"`\s]+)\1/g;
-const COMMENT = /^\s*\/\/.*|^\s*\/\*[\s\S]*?\*\//gm;
+const IMPORT = /(?:\brequire\s*\(|\bimport(?:\s*\()?|\bfrom)\s*(['"`])([^'"`\s]+)\1/g;
+const COMMENT = /^[ \t]*\/\/.*|^[ \t]*\/\*[\s\S]*?(?:\*\/|(?![\s\S]))/gm;
 /** Loading these has no effect that a program could notice, so all processes can share it. */
 const PRELOADED = /^((node:)?http|express|pg|mysql2(\/promise)?|redis|ioredis)$/;
 /** Ends scripts that call each other. */
 const MOST_NESTED_SCRIPTS = 4;
+const MOST_STEPS = 32;
 
 export function planOf(place: Place, argv: readonly string[]): Plan | StandInReason {
   if (!hasNode(place.image)) return { is: 'language' };
@@ -104,7 +105,7 @@ function scriptSteps(
     for (const words of commands) {
       const more = stepsOf(place, words, env, depth);
       if (!Array.isArray(more)) return more;
-      steps.push(...more);
+      if (steps.push(...more) > MOST_STEPS) return { is: 'command', command: script };
     }
   }
   return steps;

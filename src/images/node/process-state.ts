@@ -21,7 +21,7 @@ export interface Run {
   listens: string[];
   /** The notes that have been logged. */
   notes: string[];
-  /** When its computations so far end. */
+  /** When its computations so far are paid for. */
   busyUntil: Micros;
   /** Set while it is busy: the events that wait for it, and its own effects. */
   waiting: { events: GuestEvent[]; effects: Effect[] } | null;
@@ -30,6 +30,8 @@ export interface Run {
   served: Record<number, boolean>;
   /** Its own connections, by the guest's ID. `queue` is null unless an answer is due. */
   opened: Record<number, { connection: number; isHeld: boolean; queue: Message[] | null }>;
+  /** The bytes in those queues. */
+  unsent: number;
   /** By stream, when the output so far will have drained. */
   drainsAt: { stdout: Micros; stderr: Micros };
   /** The bytes by which its files have grown. */

@@ -19,12 +19,19 @@ import type { Effect, Run } from './process-state.ts';
 export const WAKE = 'wake';
 
 const INSTRUCTIONS_PER_MICROSECOND = 200;
+/**
+ * This much computing takes no time. So a request and its calls stay one trace, and the past of an ordinary program does
+ * not depend on the exact number of instructions.
+ */
+const CREDIT = milliseconds(40);
 /** The price of calls that are work for the engine. */
 const INSTRUCTIONS = { file: 20_000, effect: 4000, connect: 40_000, randomByte: 10 };
 /** A program that has read the clock this often in one event is waiting for it, so each further look skips some time. */
 const BUSY_WAIT = { reads: 5000, skip: 100 };
 /** Output drains at this many microseconds for a byte. More than `burst` bytes of backlog are dropped. */
 const OUTPUT = { timePerByte: 16, burst: 512 * 1024, bytesPerWrite: 100 };
+/** Resolving a path takes quadratic time, so no longer one exists. */
+const LONGEST_PATH = { characters: 1024, names: 32 };
 const MOST_NOTES = 50;
 const MOST_PORTS = 64;
 
@@ -50,9 +57,14 @@ export class Turn {
     this.start = Math.max(context.now, run.busyUntil);
   }
 
-  /** The program's own time, which is ahead of the engine's by what it has computed. */
-  get now(): Micros {
+  /** When all that the program has computed so far is paid for. */
+  get busyUntil(): Micros {
     return this.start + Math.floor(this.machine.instructions / INSTRUCTIONS_PER_MICROSECOND);
+  }
+
+  /** The program's own time, which a long computation takes ahead of the engine's. */
+  get now(): Micros {
+    return Math.max(this.context.now, this.busyUntil - CREDIT);
   }
 
   host(): Host {
@@ -62,9 +74,9 @@ export class Turn {
       this.effects.push(one);
     };
     return {
-      ...fileCalls(run, (use) => this.withFiles(use)),
+      ...fileCalls(run, (path, use) => this.withFiles(path, use)),
       installed: (name, folder) => {
-        const result = this.withFiles(() => ({ value: installedVersion(context, name, folder) }));
+        const result = this.withFiles(folder, () => ({ value: installedVersion(context, name, folder) }));
         return result.error ? null : result.value;
       },
       write: (stream, text) => this.write(stream, text),
@@ -139,8 +151,10 @@ export class Turn {
   }
 
   /** Simplified: a call on a lost NFS mount fails, where a real one waits. */
-  private withFiles<Value>(use: (files: ContainerFiles) => FileResult<Value>): FileResult<Value> {
+  private withFiles<Value>(path: string, use: (files: ContainerFiles) => FileResult<Value>): FileResult<Value> {
     this.machine.charge(INSTRUCTIONS.file);
+    if (path.length > LONGEST_PATH.characters || path.split('/').length > LONGEST_PATH.names)
+      return { error: 'ENOENT' };
     try {
       return use(notingPermissions(this.context, this.run));
     } catch (error) {

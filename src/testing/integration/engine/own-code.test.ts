@@ -59,3 +59,20 @@ test('a request is followed through its calls, which hang in a partition', async
   await viewer.call({ call: 'fault', fault: { kind: 'cable-cut', machine: 'node5' } });
   expect((await viewer.call({ call: 'run', host: 'node1', command: 'curl -s -m 2 node1:81' })).result.exit).toBe(28);
 });
+
+test('each request is followed to its own query on a connection that stays open', async () => {
+  const viewer = await example('3+2');
+  await viewer.run('docker network create -d overlay back');
+  await viewer.run('docker service create -q --name cache --network back redis:7');
+  const source = `const cache = new (require('ioredis'))('redis://cache');
+    http.createServer(async (request, response) => response.end(String(await cache.incr(request.url.slice(1))))).listen(3000)`;
+  const command = `sh -c 'npm install ioredis && node -e "$0"' "${source}"`;
+  await viewer.run(`docker service create -q --name front -p 81:3000 --network back -w /tmp node:26-alpine ${command}`);
+  for (const key of ['first', 'second']) {
+    const { exchanges } = await follow(viewer, `curl node1:81/${key}`);
+    expect(exchanges.map(({ request }) => request)).toEqual([
+      `GET /${key}`,
+      expect.stringMatching(`(INCR|incr).*${key}`),
+    ]);
+  }
+});
