@@ -1,10 +1,12 @@
 /** Says which places a file has. A stack file and an env file have values by position, and any other file is one value. */
+import * as v from 'valibot';
 import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
 import { namedPaths, outlineOf } from '../../cli/compose/stack-references.ts';
 import { isEnvFile } from '../../lib/credential-names.ts';
+import { parseJson } from '../../lib/parse-json.ts';
 import { quoteForTrace } from '../../lib/text/quoting.ts';
 import { nameOf } from '../../shell/os/paths.ts';
-import { type Place, type Rewrite, respelled, settingPlace } from './place.ts';
+import { mapEncodedLogin, type Place, type Rewrite, respelled, settingPlace } from './place.ts';
 import { mapStack, SECTIONS, variablesOfNames } from './stack-places.ts';
 import { mapTemplate } from './templates.ts';
 
@@ -36,6 +38,7 @@ export class ProjectFiles {
     if (named === 'secret' || this.#secrets.has(text.trim()))
       return rewrite(text, { ...place, kind: 'secret', holder });
     if (isStack(path, text)) return mapStack(text, rewrite);
+    if (path.endsWith('.docker/config.json') && v.is(loginsSchema, parseJson(text))) return mapLogins(text, rewrite);
     if (named === 'env_file' || holdsVariables(path))
       return this.#mapVariables(text, isImportsVariables(path), rewrite);
     // The error about a stack file that is no valid YAML may quote its values.
@@ -69,6 +72,12 @@ export class ProjectFiles {
     return lines.join('');
   }
 }
+
+/** What `docker login` writes. A file with anything else in it is the user's own. */
+const loginsSchema = v.strictObject({ auths: v.record(v.string(), v.strictObject({ auth: v.string() })) });
+
+const mapLogins = (text: string, rewrite: Rewrite): string =>
+  text.replace(/(?<="auth":\s*")[^"]*/g, (encoded) => mapEncodedLogin(encoded, rewrite));
 
 /** An override file need not have services. */
 function isStack(path: string, text: string): boolean {

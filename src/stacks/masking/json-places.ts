@@ -5,7 +5,7 @@ import { type Fields, fieldsOf } from '../../protocol/fields-of.ts';
 import { isRecord } from '../../protocol/is-record.ts';
 import * as known from './known-fields.ts';
 import { successfulLines } from './line-outcomes.ts';
-import { LOGIN, mapLogin, type Place, type Rewrite, settingPlace, splitSetting } from './place.ts';
+import { LOGIN, mapEncodedLogin, type Place, type Rewrite, settingPlace, splitSetting } from './place.ts';
 
 export interface Reading {
   /** The objects are those of a real swarm, where a config is as hidden as a secret. */
@@ -239,11 +239,8 @@ class Walk {
 
   #header(name: string, value: unknown, around: Around): unknown {
     if (known.CLIENT_HEADERS.has(name.toLowerCase())) return this.#all(value, { kind: 'echo' });
-    if (typeof value === 'string' && /^authorization$/i.test(name) && value.startsWith('Basic ')) {
-      const login = decodeBase64Text(value.slice('Basic '.length));
-      const masked = mapLogin(login, this.#rewrite);
-      return masked === login ? value : `Basic ${encodeBase64(utf8Bytes(masked))}`;
-    }
+    if (typeof value === 'string' && /^authorization$/i.test(name) && value.startsWith('Basic '))
+      return `Basic ${mapEncodedLogin(value.slice('Basic '.length), this.#rewrite)}`;
     if (typeof value !== 'string' || !/^X-Registry-(Auth|Config)$/i.test(name))
       return this.#all(value, unclassified(name));
     const json = decodeBase64Text(value.replaceAll('-', '+').replaceAll('_', '/'));

@@ -1,11 +1,16 @@
 /** A value that the simulation itself has made up is nobody's secret. */
 import { drawnValues } from '../../lib/drawn-values.ts';
+import { archiveOfText } from '../../lib/tar-text.ts';
 import { readPem } from '../../lib/tls/pem.ts';
 import { COMMON_FILES } from '../../shell/os/memory-files.ts';
 import type { Place } from './place.ts';
 
-/** A manager's `state.json`, which a backup of the swarm holds. */
-const NODE_STATE = /^\[(,?\{"node_id":"[a-z\d]{25}","addr":"[\d.]+:\d+"\})*\]$/;
+/** The files of a manager's `/var/lib/docker/swarm`, which a backup holds. */
+const SWARM_FILES = [
+  /^encrypted swarm state, copy \S+$/,
+  /^\[(,?\{"node_id":"[a-z\d]{25}","addr":"[\d.]+:\d+"\})*\]$/,
+  /^\{"LocalAddr":"","RemoteAddr":"","ListenAddr":"0\.0\.0\.0:2377","AdvertiseAddr":"[\d.:]*"\}$/,
+];
 const COMMON = new Set(Object.values(COMMON_FILES).map((text) => text.trim()));
 const STICKY_SETTING = /sticky\.cookie|dynamic-cookie-key/i;
 /** A proxy's hash of a task's address, in a request's header and in curl's cookie jar. */
@@ -24,7 +29,12 @@ export function stickyCookiesIn(places: readonly (readonly [string, Place])[]): 
 
 /** `isName` says whether a word is a name or address of the cluster. */
 export function isMadeUp(value: string, isName: (word: string) => boolean): boolean {
-  if (COMMON.has(value) || NODE_STATE.test(value) || drawnValues().includes(value)) return true;
+  if (COMMON.has(value) || SWARM_FILES.some((file) => file.test(value)) || drawnValues().includes(value)) return true;
+  const entries = value.endsWith('\0') ? archiveOfText(value)?.entries : undefined;
+  if (entries)
+    return entries.every(
+      ({ path, text }) => text === null || path.endsWith('/swarm-root-ca.crt') || isMadeUp(text.trim(), isName),
+    );
   // A host's `/etc/hosts`.
   if (value.startsWith('127.0.0.1'))
     return value

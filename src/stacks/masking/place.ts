@@ -1,4 +1,5 @@
 /** A text's place alone says whether it is a value. See README.md. */
+import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../lib/base64.ts';
 import type { SharedItem } from '../../protocol/import.ts';
 
 /**
@@ -89,4 +90,11 @@ export const LOGIN: Place = { kind: 'secret', holder: { kind: 'secret', name: 'l
 export function mapLogin(login: string, rewrite: Rewrite): string {
   const start = login.indexOf(':') + 1;
   return login.slice(0, start) + rewrite(login.slice(start), LOGIN);
+}
+
+/** The same for a login in base64. */
+export function mapEncodedLogin(encoded: string, rewrite: Rewrite): string {
+  const login = decodeBase64Text(encoded);
+  const masked = mapLogin(login, rewrite);
+  return masked === login ? encoded : encodeBase64(utf8Bytes(masked));
 }

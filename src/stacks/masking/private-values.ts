@@ -19,6 +19,8 @@ import { isFilledFrom } from './templates.ts';
 export interface Options {
   /** JSON that came from someone else, such as a lesson or a lab sheet. Its values may leave. */
   published?: unknown;
+  /** The built-in values, while they are being generated. */
+  builtIn?: Published;
   /** Values that the simulation or an import has made up. */
   madeUp?: readonly string[];
   /** Further names of the cluster. */
@@ -44,7 +46,7 @@ export interface PrivateValue extends Found {
 const PLACEHOLDER = /^((# |-- )?[Pp]laceholder(\d*|-[a-z]+)|•+[a-f\d]*)$/;
 const NOTHING: ReadonlySet<string> = new Set();
 const URL_PASSWORD: Place = { kind: 'secret', holder: { kind: 'secret', name: 'password in a URL' } };
-const builtIn: Published = {
+const GENERATED: Published = {
   values: new Set(BUILT_IN.values),
   secrets: new Set(BUILT_IN.secrets),
   words: new Set(BUILT_IN.words),
@@ -72,7 +74,7 @@ export class PrivateValues {
 
   /** `material` is saved work, objects of the Engine API, or a list of such things. */
   constructor(material: unknown, options: Options = {}) {
-    const { isReal, published, names = [] } = options;
+    const { isReal, published, names = [], builtIn = GENERATED } = options;
     this.#options = options;
     this.#published = isReal ? [] : published ? [builtIn, publishedIn(published)] : [builtIn];
     this.#names = new Set(names);

@@ -8,13 +8,18 @@ import { type Lesson, movesOf } from '../../course/format/lesson.ts';
 import { readAttempts } from '../../course/format/markdown/read-markdown.ts';
 import { parseMove } from '../../course/format/move.ts';
 import { incidentKinds, plainIncident } from '../../course/incidents/incident.ts';
+import { PrivateValues } from '../../stacks/masking/private-values.ts';
 import { publishedIn } from '../../stacks/masking/published-values.ts';
 import type { GeneratedFile } from './generated-file.ts';
+import { playedLesson } from './played-lesson.ts';
 
 /** A talk is made of scenes. */
 const FOLDERS = ['src/content/lessons/course', 'src/content/talks/scenes'];
 /** What the pages of the examples send from the Browser, and what leaves a container's shell. */
 const UNWRITTEN = ['/', '/favicon.ico', 'vote=a', 'vote=b', 'exit'];
+
+/** The commands of these compute values, as `sed` and loops do. `shared-whole.test.ts` says when one is missing here. */
+const PLAYED = ['blog', 'dns-round-robin', 'drupal-and-postgres', 'final-project', 'health', 'swarm-classic'];
 
 /** Prose is left out, so that rewording a lesson does not change the list. */
 function workOf({ start, setup = [], steps }: Lesson): unknown {
@@ -26,7 +31,7 @@ function workOf({ start, setup = [], steps }: Lesson): unknown {
   return { start, commands: [...commands, ...steps.flatMap(({ url }) => (url ? `curl '${url}'` : []))] };
 }
 
-export function generate(): GeneratedFile[] {
+export async function generate(): Promise<GeneratedFile[]> {
   const lessons = [
     ...FOLDERS.flatMap(documentsIn).flatMap((file) => readAttempts(readDocument(file, 'en'), basename(file, '.md'))),
     ...incidentKinds().map((kind) => plainIncident(kind, 1)),
@@ -34,6 +39,11 @@ export function generate(): GeneratedFile[] {
   // A whole example file is recognised as it is, so a changed copy brings out its values.
   const files = Object.fromEntries(Object.entries(exampleFiles).map(([path, text]) => [path, `${text}\n`]));
   const { values, secrets, words } = publishedIn([lessons.map(workOf), scenarios, readyQuestions, { files }]);
+  for (const id of PLAYED) {
+    const work = await playedLesson(lessons.find((lesson) => lesson.id === id)!);
+    for (const value of new PrivateValues(work, { builtIn: { values, secrets, words } }).listedIn(work))
+      values.add(value);
+  }
   for (const text of Object.values(exampleFiles)) values.delete(text.trim());
   const listed = (texts: Iterable<string>): string =>
     `[\n${[...new Set(texts)]
