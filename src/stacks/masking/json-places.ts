@@ -21,6 +21,8 @@ interface Around {
   owner: string;
   /** The labels of a node are no values. */
   isOfNode?: boolean;
+  /** The fields of saved work mean nothing in a request's body. */
+  isBody?: boolean;
 }
 
 const NAME: Place = { kind: 'name' };
@@ -50,6 +52,7 @@ class Walk {
 
   any(value: unknown, key: string, parent: Fields, around: Around): unknown {
     if (value === null || (typeof value !== 'string' && typeof value !== 'object')) return value;
+    if (around.isBody && /^[a-z]/.test(key) && !known.BODY_FIELDS.has(key)) return this.#all(value, unclassified(key));
     if (key === 'outcome') return this.#outcome(fieldsOf(value));
     if (known.SEALED_FIELDS.has(key)) return this.#all(value, NAME);
     if (known.ARGUMENTS.has(key)) return this.#arguments(value, key, around);
@@ -67,10 +70,11 @@ class Walk {
     }
     if (key === 'headers') return mapValues(fields, (part, name) => this.#header(name, part, around));
     if (key === 'choices') return mapValues(fields, (part, id) => this.#assumed(id, part));
+    if (key === 'corrections') return mapValues(fields, (part) => this.#correction(fieldsOf(part)));
     if (known.BY_NAME.has(key)) return mapValues(fields, (part) => this.any(part, 'entries', fields, around));
     if (known.ECHOES.has(key)) return this.#all(value, { kind: 'echo' });
     if (!known.PLAIN_FIELDS.has(key) && !this.#reading.isProse) return this.#all(value, unclassified(key));
-    const inside = surroundingsOf(fields, key, around);
+    const inside = surroundingsOf(fields, key, key === 'body' && around.path ? { ...around, isBody: true } : around);
     const mapped = mapValues(fields, (part, name) => this.any(part, name, fields, inside));
     return key === 'query' ? { ...mapped, ...this.#queriedImage(fields) } : mapped;
   }
@@ -216,6 +220,15 @@ class Walk {
       if (typeof text !== 'string') return this.any(part, 'entries', files, around);
       return { ...fieldsOf(part), text: this.#file(path, text) };
     });
+  }
+
+  /** A user's change to a part of a sheet. */
+  #correction(correction: Fields): Fields {
+    const { kind = 'command', path = '', text } = correction;
+    if (typeof text !== 'string') return correction;
+    const place: Place =
+      kind === 'command' ? { kind: 'line', isSuccessful: true } : { kind: 'file', key: String(path) };
+    return { ...correction, text: this.#rewrite(text, place) };
   }
 
   #file(path: string, text: string): string {

@@ -6,7 +6,7 @@ const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split
 export const PLAIN_FIELDS = setOf(`
   start inputs branches from marks whatIf subject compared with followed copy request requests update query body note
   file action change written removed report error misfit wait call target tls origin imported assumptions provisions
-  hosts services publish previousSpec outdated spec reached status failure entries folder corrections
+  hosts services publish previousSpec outdated spec reached status failure entries folder
   kind is for host hash lens view world profile example mode address architecture availability nodeId exports
   resources slot state method path paths source volume part device protocol serverName key ref about on off setting only
   service serviceId container role machine stack form dependsOn ignored addresses differences images
@@ -38,6 +38,9 @@ export const PLAIN_FIELDS = setOf(`
   InitBinary SecurityOptions CDISpecDirs Volume Log Authorization ProductLicense mediaType digest
 `);
 
+/** The Engine API's fields have capitals, except those of an archive and of a login. */
+export const BODY_FIELDS = setOf('entries path text username password serveraddress auth identitytoken registrytoken');
+
 /** The product writes all that is below these, from names and fixed words. */
 export const SEALED_FIELDS = setOf(`
   decisions fault order firewall server TLSInfo DriverStatus Details Runtimes RegistryConfig ContainerdCommit
@@ -45,7 +48,7 @@ export const SEALED_FIELDS = setOf(`
 `);
 
 /** The keys of these are names, and their values are classified by themselves. */
-export const BY_NAME = setOf('EndpointsConfig Containers HostFiles corrections');
+export const BY_NAME = setOf('EndpointsConfig Containers HostFiles');
 
 export const OWN_NAMES = setOf('Name Hostname Aliases Target username');
 

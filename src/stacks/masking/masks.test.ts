@@ -165,6 +165,13 @@ test("a value of someone else's lesson leaves only as a whole", () => {
   expect(masked({ Env }, { published }).Env).toEqual([...Env.slice(0, 2), 'C=placeholder1', 'D=placeholder2']);
 });
 
+test("a sheet's correction is a line or a file", () => {
+  const work = (word: string, text: string) => ({
+    corrections: { a: { text: `docker run -e A=${word} nginx` }, b: { kind: 'file', text } },
+  });
+  expect(masked(work('otter', 'password heron'))).toEqual(work('placeholder1', 'placeholder2'));
+});
+
 test('work that was shared before gets new placeholders for new values', () => {
   expect(masked({ Env: ['A=otter', 'B=placeholder1'] }).Env).toEqual(['A=placeholder2', 'B=placeholder1']);
 });

@@ -1,3 +1,4 @@
+// @module-tag medium
 import { expect, test, vi } from 'vitest';
 import { draftOf, planOf } from '../../course/keep/draft.ts';
 import { sha256 } from '../../lib/sha256.ts';
@@ -90,6 +91,7 @@ for (const seed of [1, 2, 3])
       TaskTemplate: { ContainerSpec },
       Mode: { Replicated: { Replicas: 1 } },
       Note: plant(false),
+      key: plant(false),
     };
     await port.call({ call: 'request', host: 'node1', request: { method: 'POST', path: '/services/create', body } });
     await port.call({ call: 'advance', seconds: 5 });
@@ -133,7 +135,7 @@ for (const seed of [1, 2, 3])
         commands.map((command) => ({ command })),
         'work',
       ),
-      watch: objects.map((list) => mask([list, body])),
+      watch: objects.map((list) => mask([list, ContainerSpec])),
     };
     for (const [name, exit] of Object.entries(exits)) expect.soft(leaks(exit, values), name).toEqual([]);
     const script = (await masked(objects, 'work')) as unknown[];

@@ -19,7 +19,9 @@ test.each([true, false])('a shared stack has no private value, and runs (only us
   await swarm.waitFor('converged');
   const { file, contents } = await port.call<'share'>(share);
   expect(leaksIn(file)).toEqual([]);
-  expect(contents).toContainEqual(expect.objectContaining({ name: 'POSTGRES_PASSWORD', is: 'replaced', isNeeded: false }));
+  expect(contents).toContainEqual(
+    expect.objectContaining({ name: 'POSTGRES_PASSWORD', is: 'replaced', isNeeded: false }),
+  );
   expect(contents!.map(({ name }) => name)).not.toContain('TAG');
   const { link } = await port.call<'share'>(needed);
   expect((await port.call<'share'>({ ...share, privateValues: true })).file).toContain('PRIVATE-db');
