@@ -44,7 +44,7 @@ test('endless recursion is an error that the program can catch @long', async ({ 
     '(function f() { [1].map(f) })()',
     '(function f() { [1, 2].sort(f) })()',
     'JSON.parse(\\"[\\".repeat(1e5))',
-    'JSON.stringify(Array(1e5).fill().reduce((all) => [all], []))',
+    '(function f() { new f() })()',
     'eval(\\"(\\".repeat(1e5))',
   ];
   for (const way of ways) {

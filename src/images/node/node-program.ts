@@ -217,6 +217,11 @@ function exitCodeOf(context: ProgramContext, run: Run, outcome: Outcome): number
     );
     return 1;
   }
+  if (outcome.kind === 'too-deep') {
+    note(context, run, 'this program has nested its calls or data so deeply that it cannot catch the error here.');
+    context.write('stderr', 'RangeError: Maximum call stack size exceeded\n');
+    return 1;
+  }
   if (outcome.kind === 'endless')
     note(
       context,

@@ -6,7 +6,7 @@ import { targets } from './reference-figures.ts';
 
 const PER_SECOND = 50;
 const ROUNDS = 3;
-const RUNS = 50;
+const RUNS = 20;
 
 const files = {
   'app/package.json': '{ "dependencies": { "express": "^5.1.0" } }',

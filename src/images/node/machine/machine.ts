@@ -12,7 +12,7 @@ export type Host = HostCalls & { random(): number };
 
 /** `fault` is an error of the guest or of QuickJS, and so ours. After all but `done`, the memory is of no further use. */
 export type Outcome =
-  | { kind: 'done' | 'exited' | 'endless' }
+  | { kind: 'done' | 'exited' | 'endless' | 'too-deep' }
   | { kind: 'out-of-memory'; limitBytes: number }
   | { kind: 'fault'; text: string };
 
@@ -22,8 +22,8 @@ const MOST_HEAP_BYTES = 48 * 2 ** 20;
 /** An endless loop that has kept this much would have filled the heap. */
 const ENDLESS_GROWTH = 4 * 2 ** 20;
 const OUT_OF_MEMORY: Outcome = { kind: 'out-of-memory', limitBytes: MOST_HEAP_BYTES };
-/** The engine's own stack must hold several times this much. */
-const STACK_BYTES = 256 * 1024;
+/** A worker of Chromium has a stack for about 190 KiB of this, and QuickJS has to notice an overflow first. */
+const STACK_BYTES = 160 * 1024;
 const HEADROOM = 0.6;
 const WASM_PAGE_BYTES = 65_536;
 /** The price of work outside QuickJS. */
@@ -197,6 +197,8 @@ export class Machine {
       if (error instanceof Exited) return { kind: 'exited' };
       if (js.exports.fuel.value < 0)
         return this.heapBytes - heapBefore > ENDLESS_GROWTH ? OUT_OF_MEMORY : { kind: 'endless' };
+      // Chromium and Safari have the first words, and Firefox the others.
+      if (/Maximum call stack|too much recursion/.test(String(error))) return { kind: 'too-deep' };
       return { kind: 'fault', text: String(error) };
     } finally {
       this.host = null;
