@@ -26,6 +26,7 @@ test('after the first visit the page opens offline and resumes where it was', as
   await swarm.open('./?start=1+2');
   await swarm.terminal('node1').waitForPrompt();
   expect((await swarm.run('node1', 'docker node ls -q | wc -l')).screen).toBe('3');
+  expect((await swarm.run('node1', 'docker run -q --rm node:26-alpine node -p 6*7')).stdout).toBe('42\n');
 });
 
 test('the content security policy blocks eval and injected scripts', async ({ swarm }) => {

@@ -14,6 +14,7 @@ const EXAMINES_OUTPUT = /[^|]\|[^|]|\$\(|`/;
 const USES_SHELL = /^CMD-SHELL |\b(ba|a|da)?sh( -\w+)* -\w*c /;
 /** TLS, a process search or bash's sockets. */
 const NEEDS_REAL_SERVER = /https:\/\/(localhost|127\.)|\b(pgrep|pidof)\b|\/dev\/tcp\//;
+const RUNS_OWN_CODE = /(^|[\s/])(node|npm|yarn) /;
 const FILE_TEST = /(?<!! )(?:\btest|\[) +-[defrsS] +["']?([^\s"';]+)/;
 const MISSING_FILE = /([^\s':]+)'?: No such file or directory/;
 
@@ -31,6 +32,7 @@ export function excusesCheck(container: Container, earlier: EarlierRules): boole
   const test = config.health?.test.join(' ') ?? '';
   if (!isLenient && NEVER_ASKED.test(probing?.output ?? '')) return false;
   if (EXAMINES_OUTPUT.test(test) && (isLenient || USES_SHELL.test(test))) return true;
+  if (RUNS_OWN_CODE.test(test) && !earlier.includes('standInCode')) return true;
   return NEEDS_REAL_SERVER.test(test) || looksForOwnFile(container, test);
 }
 

@@ -23,7 +23,8 @@ const INIT = /^(tini|dumb-init)$/;
 const NPM_SCRIPT =
   /^(?:npm (?:run(?:-script)? (\S+)|(start|test))|yarn (?:run )?(?!install$|add |global )(\S+))(?: |$)/;
 /** Steps that may leave files which the simulated build does not have. */
-const GENERATES = /\b(npm run|yarn (run )?build|pnpm|npx|tsc|git|curl|wget|tar|unzip|make|node)\b(?![:/])|--from=/;
+const GENERATES =
+  /(^RUN|sh -c|[&;|]) +(npm run|yarn (run )?build|pnpm|npx|tsc|git|curl|wget|tar|unzip|make|node)\b|--from=/;
 const IMPORT = /(?:\brequire\s*\(|\bimport(?:\s*\()?|\bfrom)\s*(['"`])([^'"`\s]+)\1/g;
 const COMMENT = /^[ \t]*\/\/.*|^[ \t]*\/\*[\s\S]*?(?:\*\/|(?![\s\S]))/gm;
 /** Loading these has no effect that a program could notice, so all processes can share it. */
