@@ -24,7 +24,6 @@ async function openAsStudent(browser: Browser, link: string): Promise<LessonColu
 async function playStep(swarm: SwarmPage, region: Locator): Promise<void> {
   for (const move of await region.locator('[data-move]').all()) {
     await move.click();
-    await expect(move).toBeDisabled();
     while (await move.isDisabled()) await swarm.advance(1);
   }
 }

@@ -254,3 +254,30 @@ for (const order of ['instead of', 'after'])
     await expect(whatIf(other.page).getByRole('heading', { level: 2 })).toHaveText(heading);
     await expect(whatIf(other.page).getByRole('textbox', { name: 'Commands' })).toHaveValue(commands);
   });
+
+test('a lecture of 2.0.0 plays as a recording, also its question and after a reload @long', async ({ swarm, page }) => {
+  const sample = new URL('../src/testing/testdata/saved-lectures/quorum.lesson-link.txt', import.meta.url);
+  await swarm.openRunning(`./#l=${readFileSync(sample, 'utf8').trim().split('#l=')[1]}`);
+  const column = new LessonColumn(swarm);
+  const [heading, play] = [column.region.getByRole('heading', { level: 3 }), column.button('Play this step')];
+  const next = async (title: string): Promise<void> => {
+    await column.next.click({ timeout: 90_000 });
+    await expect(heading).toHaveText(title, { timeout: 90_000 });
+  };
+  for (const title of ['A swarm of 5 nodes', 'Promoting node2 and node3', 'The service web', 'web scales to 8'])
+    await next(title);
+  await swarm.run('node1', 'docker service scale -d web=8');
+  await column.advanceUntilDone();
+  await next('A container is stopped');
+  await expect(column.region).toContainText("You are back on the class's recording.", { timeout: 90_000 });
+  await next('A rolling update of web');
+  await next('Draining node5');
+  await column.answer([0]);
+  await expect(column.next).toBeDisabled();
+  await play.click();
+  await expect(column.next).toBeEnabled({ timeout: 90_000 });
+  await page.reload();
+  await next('node1 loses power');
+  await next('node3 loses power');
+  await expect.poll(async () => (await swarm.snapshot()).quorum?.leader, { timeout: 90_000 }).toBe('node2');
+});

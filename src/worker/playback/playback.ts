@@ -480,6 +480,7 @@ export class Playback {
     driver.rebind(world);
     terminals?.powerMayHaveChanged();
     actions.jumps++;
+    this.loaded.lecture?.leave();
     // Pause while the user holds back Raft messages, or agents and requests would time out.
     if (world.snapshot().raftHold) this.#host.pacer.pause();
     this.#movedInTime();

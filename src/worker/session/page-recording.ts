@@ -103,7 +103,7 @@ export class PageRecording extends RecordingPlayer {
     this.#post();
   }
 
-  /** Undo and a change of branch are no actions, but leave the recording too. */
+  /** A change of branch is no action, but leaves the recording too. */
   get #isOnRecording(): boolean {
     if (this.#loaded.travel.branch !== this.#branch) this.leave();
     return !this.hasLeft && !this.#loaded.isGone;
