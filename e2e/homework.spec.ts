@@ -369,6 +369,7 @@ test('Hand in shows the private values that the points need, ticked @long', asyn
   await swarm.run('node1', `docker service create -d --name app -e MODE=Vq7needed alpine sh -c '${script}'`);
   await swarm.advance(20);
   await lesson.button('Finish').click();
+  await lesson.button('Back to the assignment').click();
   const handIn = swarm.page.getByRole('button', { name: 'Hand in' });
   await handIn.click();
   await expect(swarm.page.getByRole('checkbox', { name: 'Variable MODE' })).toBeChecked();

@@ -45,14 +45,19 @@ export interface LineWords {
   loose: string[];
   /** The arguments of programs that nobody has classified, or all of a line that cannot be read. */
   opaque: string[];
+  /** The folders that it changes to. They exist if it has succeeded, and are names then. */
+  folders: string[];
   hasClient: boolean;
 }
 
 /** `isKnown` says whether a word is a name, or a word of the commands in published content. */
 export function mapLine(line: string, place: Place, isKnown: (word: string) => boolean, rewrite: Rewrite): string {
-  const { loose, opaque, hasClient } = readLine(line, (text) => text);
+  const { loose, opaque, folders, hasClient } = readLine(line, (text) => text);
   const inside = (inner: Rewrite): string => readLine(line, inner).text;
-  const isAccountedFor = opaque.length === 0 && ((place.isSuccessful && hasClient) || loose.every(isKnown));
+  const isAccountedFor =
+    opaque.length === 0 &&
+    ((place.isSuccessful && hasClient) ||
+      loose.every((word) => isKnown(word) || (place.isSuccessful && folders.includes(word))));
   if (isAccountedFor) return rewrite(inside(rewrite), { kind: 'typed' });
   // The line's error may quote any of its words.
   if (!place.isSuccessful) for (const word of loose) if (!isKnown(word)) rewrite(word, { kind: 'quote' });
@@ -85,7 +90,7 @@ const withEscapes = (text: string): string => text.replaceAll('\\n', '\n').repla
 
 class LineReader {
   readonly edits: Edit[] = [];
-  readonly words: Omit<LineWords, 'text'> = { loose: [], opaque: [], hasClient: false };
+  readonly words: Omit<LineWords, 'text'> = { loose: [], opaque: [], folders: [], hasClient: false };
   readonly #line: string;
   readonly #rewrite: Rewrite;
   readonly #depth: number;
@@ -156,6 +161,7 @@ class LineReader {
       return this.#printed(program, args, output);
     // It takes a prompt and the names of variables.
     if (program === 'read') return;
+    if (program === 'cd' || program === 'pushd') this.words.folders.push(...texts);
     const isHelper = HELPERS.includes(program) || (isFed && FILTERS.includes(program));
     if (DECLARATIONS.includes(program)) {
       for (const word of args)

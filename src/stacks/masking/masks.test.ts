@@ -74,6 +74,7 @@ test.each([
   'echo A=«otter» >> .env; echo «password: otter» | sudo tee app.yml',
   "curl -s -m 2 -u me:«ab» -H 'X-Key: «otter»' -d «a=heron» localhost:8080/«a?b=c»",
   'cat app.yml; cd ..; sleep 15',
+  'cd /opt/mine; cat ~/examples/blog/Dockerfile',
   '‹htpasswd -bc users bob otter›',
   '‹htpasswd -nb bob otter | docker secret create users -›',
   '‹export PW=purple monkey dishwasher›',

@@ -2,6 +2,7 @@
  * Decides which values are private, for every exit and whatever their origin. README.md has the design. It reads only
  * the JSON that is about to leave, so it also covers the work of earlier releases.
  */
+import { exampleFiles } from '../../content/examples/example-files.ts';
 import { cached } from '../../lib/cached.ts';
 import { nameOf } from '../../shell/os/paths.ts';
 import { BUILT_IN } from './built-in-values.ts';
@@ -44,6 +45,8 @@ export interface PrivateValue extends Found {
 }
 
 const PLACEHOLDER = /^((# |-- )?[Pp]laceholder(\d*|-[a-z]+)|•+[a-f\d]*)$/;
+/** Saved work leaves out the example files that are unchanged. */
+const EXAMPLE_PATHS = ['examples', ...Object.keys(exampleFiles).flatMap((path) => path.split('/'))];
 const NOTHING: ReadonlySet<string> = new Set();
 const URL_PASSWORD: Place = { kind: 'secret', holder: { kind: 'secret', name: 'password in a URL' } };
 const GENERATED: Published = {
@@ -66,7 +69,7 @@ export class PrivateValues {
   /** A value that equals one of these may leave. */
   readonly #names: Set<string>;
   /** The words that leave anyway, as parts of names, ports and constraints. */
-  readonly #words = new Set<string>();
+  readonly #words = new Set(EXAMPLE_PATHS);
   /** The names that a stack file spells out. */
   readonly #written = new Set<string>();
   /** The values that have no references, private or not. */
