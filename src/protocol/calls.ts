@@ -33,7 +33,7 @@ import {
 } from './call-fields.ts';
 import type { ChallengeRecording, ChallengeReplay } from './challenge.ts';
 import type { DebugInfo } from './debug-info.ts';
-import type { EditorAnswer, EditorQuestion } from './editor.ts';
+import type { EditorAnswer, EditorQuestion, TextQuestion } from './editor.ts';
 import type { Micros, TraceEvent } from './events.ts';
 import type { FailureReport, FailureTestOptions } from './failure-test.ts';
 import type { FaultResult } from './faults.ts';
@@ -94,6 +94,8 @@ const call: <Schemas extends v.ObjectEntries>(
 ) => UnansweredCall<v.InferOutput<v.ObjectSchema<Schemas, undefined>>> = declared;
 
 const anyObject = typed<object>(v.looseObject({}));
+
+const textQuestions = { check: { text, name: text }, complete: { text, name: text, at: integer() } };
 
 export const CALLS = {
   /** `paused` starts the simulation with time paused. `clients` sends client traffic to published ports. */
@@ -199,14 +201,24 @@ export const CALLS = {
   /** A question about a file that is open in an editor. The answer is null if the editor has been closed meanwhile. */
   editor: call({
     editor: integer(),
-    question: typed<EditorQuestion>(
-      taggedUnion('ask', {
-        save: { text, name: v.optional(text) },
-        check: { text, name: text },
-        complete: { text, name: text, at: integer() },
-      }),
-    ),
+    question: typed<EditorQuestion>(taggedUnion('ask', { save: { text, name: v.optional(text) }, ...textQuestions })),
   }).answers<{ answer: EditorAnswer | null }>(),
+  /** The same about a text that no program has open. */
+  'examine-text': call({ host: text, question: typed<TextQuestion>(taggedUnion('ask', textQuestions)) }).answers<{
+    answer: EditorAnswer;
+  }>(),
+  /**
+   * Lists a folder, by default the terminal's, or else the one that has `file`. It answers with the folder's absolute path
+   * and the file's name in it. `files` is null if the listing still has the stamp `known`.
+   */
+  folder: call({ host: text, folder: v.optional(text), file: v.optional(text), known: v.optional(text) }).answers<{
+    folder: string;
+    file: string | null;
+    files: Record<string, string> | null;
+    stamp: string;
+  }>(),
+  /** Writes a file and its missing folders, and prints nothing. */
+  'write-file': call({ host: text, path: text, text }).answers<{ failure: string | null }>(),
   /** Returns the snapshot. `of` asks for an earlier one, of this or another branch, without seeking there. */
   snapshot: call({
     of: v.optional(

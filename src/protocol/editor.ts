@@ -14,6 +14,8 @@ export interface EditorDocument {
   program: EditorProgram;
   /** The file name as typed. Empty for an unnamed buffer. */
   name: string;
+  /** Where the file is. After `ssh`, that is another host. An unnamed buffer's path is its folder and a slash. */
+  place: { host: string; path: string };
   text: string;
   /** There is no such file yet. */
   isNew: boolean;
@@ -46,14 +48,14 @@ export interface EditorCompletion {
   options: EditorOption[];
 }
 
-export type EditorQuestion =
-  /** `name` is given to save under another name. */
-  | { ask: 'save'; text: string; name?: string }
-  | { ask: 'check'; text: string; name: string }
-  | { ask: 'complete'; text: string; name: string; at: number };
+export type TextQuestion =
+  { ask: 'check'; text: string; name: string } | { ask: 'complete'; text: string; name: string; at: number };
+
+/** `name` is given to save under another name. */
+export type EditorQuestion = TextQuestion | { ask: 'save'; text: string; name?: string };
 
 export type EditorAnswer =
   /** `failure` is why the file could not be written, or null on success. */
-  | { ask: 'save'; failure: string | null }
+  | { ask: 'save'; failure: string | null; path: string }
   | { ask: 'check'; problems: EditorProblem[] }
   | { ask: 'complete'; completion: EditorCompletion | null };

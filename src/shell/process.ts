@@ -48,7 +48,7 @@ export interface InputStream {
 }
 
 /** A document in the editor, with the handler for the editor's requests. */
-export interface EditedText extends Omit<EditorDocument, 'id' | 'host'> {
+export interface EditedText extends Omit<EditorDocument, 'id' | 'host' | 'place'> {
   answer(question: EditorQuestion): EditorAnswer;
   /** Returns where the text goes if it is saved under this name. After `ssh`, that is another host. */
   locate(name: string): { host: string; path: string };

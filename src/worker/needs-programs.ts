@@ -7,7 +7,9 @@ const SELF_SUFFICIENT: ReadonlySet<PageCall['call']> = new Set([
   'advance',
   'button',
   'events',
+  'examine-text',
   'fault',
+  'folder',
   'keep',
   'keep-copy',
   'kept',
@@ -25,6 +27,7 @@ const SELF_SUFFICIENT: ReadonlySet<PageCall['call']> = new Set([
   'typed-request',
   'undo',
   'wait-for',
+  'write-file',
 ]);
 
 export function needsPrograms(call: PageCall): boolean {

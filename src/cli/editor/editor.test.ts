@@ -25,7 +25,11 @@ function terminal(use: (text: EditedText) => number) {
 describe('nano, vi, vim, edit', () => {
   it('open a file and save it', async () => {
     const { opened, type, files } = terminal((text) => {
-      expect(text.answer({ ask: 'save', text: 'hello\n' })).toEqual({ ask: 'save', failure: null });
+      expect(text.answer({ ask: 'save', text: 'hello\n' })).toEqual({
+        ask: 'save',
+        failure: null,
+        path: expect.stringMatching(/^\/home\/docker\//),
+      });
       return 0;
     });
     expect(await type('nano notes.txt; echo "exit $?"')).toContain('exit 0');
@@ -67,7 +71,7 @@ describe('nano, vi, vim, edit', () => {
       return 0;
     });
     await type('nano');
-    expect(said).toEqual([
+    expect(said).toMatchObject([
       { ask: 'save', failure: 'A name is needed to write it to' },
       { ask: 'save', failure: 'Error writing /tmp: Is a directory' },
       { ask: 'save', failure: 'Error writing /etc/hosts/x: Not a directory' },

@@ -6,9 +6,9 @@
  */
 
 import { parseOptions } from '../../lib/text/getopt.ts';
-import type { EditorAnswer, EditorProgram, EditorQuestion } from '../../protocol/editor.ts';
+import type { EditorAnswer, EditorProgram, EditorQuestion, TextQuestion } from '../../protocol/editor.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
-import type { EditedText, Process, Program } from '../../shell/process.ts';
+import type { EditedText, FileSystem, Process, Program } from '../../shell/process.ts';
 import { fail } from '../../shell/tools/tool-input.ts';
 import { checkText, isStackFile } from '../compose/check-text.ts';
 import { completeText } from '../compose/complete-text.ts';
@@ -91,11 +91,19 @@ function open(
 }
 
 function answer(process: Process, openedName: string, question: EditorQuestion): EditorAnswer {
+  if (question.ask !== 'save') return examine(process, question);
+  const name = question.name ?? openedName;
+  return { ask: 'save', failure: save(process, name, question.text), path: resolvePath(process.cwd, name) };
+}
+
+/** What a stack file's relative paths and variables refer to. */
+type Surroundings = Pick<Process, 'cwd'> & { env: Pick<Process['env'], 'get'>; host: { files: FileSystem } };
+
+/** Checks or completes a text. */
+export function examine(around: Surroundings, question: TextQuestion): EditorAnswer {
   switch (question.ask) {
-    case 'save':
-      return { ask: 'save', failure: save(process, question.name ?? openedName, question.text) };
     case 'check':
-      return { ask: 'check', problems: checkText(question.name, question.text, contextIn(process, question.name)) };
+      return { ask: 'check', problems: checkText(question.name, question.text, contextIn(around, question.name)) };
     case 'complete': {
       const isStack = isStackFile(question.name, question.text);
       return { ask: 'complete', completion: isStack ? completeText(question.text, question.at) : null };
@@ -109,7 +117,7 @@ function save(process: Process, name: string, text: string): string | null {
   return why === null ? null : `Error writing ${name}: ${why}`;
 }
 
-function contextIn({ cwd, env, host: { files } }: Process, name: string): LoadContext {
+function contextIn({ cwd, env, host: { files } }: Surroundings, name: string): LoadContext {
   return {
     workingDirectory: parentOf(resolvePath(cwd, name)),
     lookup: (variable) => env.get(variable),

@@ -61,6 +61,7 @@ type Handlers = {
 };
 
 const loadSheetCalls = () => requiredCode(() => import('./sheet-calls.ts'));
+const loadWorkspaceCalls = () => requiredCode(() => import('./workspace-calls.ts'));
 const loadRoutes = () => requiredCode(() => import('../../stacks/clients/proxied-routes.ts'));
 const loadPlaytests = () => requiredCode(() => import('./playtest-calls.ts'));
 const loadKeeping = () => requiredCode(() => import('./keep-calls.ts'));
@@ -435,6 +436,9 @@ export class Session {
     'replay-challenge': async (call) => (await loadChallenges()).replay(this.#context, call),
     playtest: async (call) => (await loadPlaytests()).play(this.#context, call),
     'try-sheet': async (call) => (await loadPlaytests()).trySheet(this.#context, call),
+    folder: async (call) => (await loadWorkspaceCalls()).readFolder(this.#context, call),
+    'write-file': async (call) => (await loadWorkspaceCalls()).writeFile(this.#context, call),
+    'examine-text': async (call) => (await loadWorkspaceCalls()).examineText(this.#context, call),
     'read-file': async (call) => (await loadSheetCalls()).readFile(this.#context, call),
     'save-file': async (call) => (await loadSheetCalls()).saveFile(this.#context, call),
     'supply-files': async (call) => (await loadSheetCalls()).supplyFiles(this.#context, call),

@@ -15,7 +15,7 @@ import { whyNotWritable } from '../../shell/os/memory-files.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import type { EditedText, FileSystem } from '../../shell/process.ts';
 import { restoreShell, type SavedShell, saveShell } from '../../shell/saved-shell.ts';
-import { HOME } from '../../shell/shell.ts';
+import { HOME, type Shell } from '../../shell/shell.ts';
 import { noteLine, promptOf, TerminalSession, terminalLines } from '../../shell/terminal-session.ts';
 
 export interface TerminalSize {
@@ -63,7 +63,7 @@ const printable = (data: string): string => data.replace(/\p{Cc}(?:\[[\d;]*[A-Za
 
 const MAX_NAMED_FILES = 5;
 
-const withHome = (path: string): string => path.replace(/^~(?=\/)/, HOME);
+export const withHome = (path: string): string => path.replace(/^~(?=\/|$)/, HOME);
 
 /** Returns why a file and its missing parent folders cannot be created, or null if they can. */
 function whyNotCreatable(files: FileSystem, path: string): string | null {
@@ -286,23 +286,31 @@ export class HostTerminal {
 
   /** Writes a file below the shell's working directory, and prints a note. Returns an error message, or null. */
   drop(name: string, text: string): string | null {
-    const shell = this.#session?.shell;
-    const { host } = this;
-    const refuse = (failure: string): string => {
-      this.note(failure);
-      return failure;
-    };
-    if (!shell) return refuse(t`${name} was not written: ${host} is powered off.`);
+    const { shell } = this;
+    const path = shell ? resolvePath(shell.cwd, name) : name;
+    const exists = shell?.host.files.read(path) !== null;
+    const failure = this.writeFile(name, text);
+    const size = utf8Bytes(text).length;
+    this.note(failure ?? (exists ? t`Replaced ${path} (${size} bytes).` : t`Wrote ${path} (${size} bytes).`));
+    return failure;
+  }
+
+  /** As `drop`, without a note. */
+  writeFile(name: string, text: string): string | null {
+    const { host, shell } = this;
+    if (!shell) return t`${name} was not written: ${host} is powered off.`;
     const { files } = shell.host;
     const path = resolvePath(shell.cwd, name);
     const why = whyNotCreatable(files, path);
-    if (why !== null) return refuse(t`${path} was not written: ${why}`);
-    const exists = files.read(path) !== null;
+    if (why !== null) return t`${path} was not written: ${why}`;
     files.write(path, text);
     this.#context.onSaved?.(host, { path, text });
-    const size = utf8Bytes(text).length;
-    this.note(exists ? t`Replaced ${path} (${size} bytes).` : t`Wrote ${path} (${size} bytes).`);
     return null;
+  }
+
+  /** Undefined without power. */
+  get shell(): Shell | undefined {
+    return this.#session?.shell;
   }
 
   /** As `drop`, for a text and a path that a lab sheet shows. */

@@ -31,8 +31,10 @@ export class OpenEditors {
    * Opens a document. Resolves to the program's exit status when the editor is closed or the program is interrupted.
    */
   open(host: string, text: EditedText, signal: CancelSignal): Promise<number> {
-    const { answer: _answer, locate: _locate, ...facts } = text;
-    const document: EditorDocument = { id: ++this.#last, host, ...facts };
+    const { answer: _answer, locate, ...facts } = text;
+    const place = locate(text.name);
+    if (text.name === '') place.path = place.path.replace(/\/?$/, '/');
+    const document: EditorDocument = { id: ++this.#last, host, place, ...facts };
     return new Promise((resolve) => {
       const interrupted = (): void => this.close(document.id, INTERRUPTED);
       const close = (exit: number): void => {
