@@ -10,6 +10,7 @@ test('the dialog creates the scenarios that it names, and a custom size', async 
   const dialog = page.getByRole('dialog', { name: 'New cluster' });
   await expect(dialog.getByRole('list', { name: 'Scenarios' }).getByRole('listitem')).toHaveText([
     /^A first swarm/,
+    /^My app/,
     /^Voting app/,
     /^Drupal/,
     /^Blog/,

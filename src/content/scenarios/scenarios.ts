@@ -13,6 +13,7 @@ import {
   type StartRequest,
   type StartService,
 } from '../../protocol/start.ts';
+import { MY_APP, myApp } from './my-app.ts';
 import { votingAppRequests } from './voting-app-requests.ts';
 
 /** The scenario that the page opens with. */
@@ -89,6 +90,7 @@ export const scenarios: readonly Start[] = [
       },
     ],
   }),
+  { ...createScenario({ name: MY_APP, title: t`My app`, managers: 3, workers: 2 }), ...myApp },
   createScenario({ name: 'voting-app', title: t`Voting app`, managers: 3, workers: 2, requests: votingAppRequests }),
   exampleScenario('drupal', 'Drupal'),
   exampleScenario('blog', t`Blog`, { storage: 'fast' }),

@@ -44,6 +44,14 @@ export const CARDS: Readonly<Record<string, Card>> = {
   'lesson-shop': application('microservices'),
 
   'scenario-first-swarm': { subject: NODES, anchor: 1 },
+  'scenario-my-app': {
+    ...application('my-app'),
+    steps: [
+      { run: 'cd notes && docker compose -f stack.yml build --push && docker stack deploy -d -c stack.yml notes' },
+      { advance: 20 },
+    ],
+    window: [1500, 760],
+  },
   'scenario-voting-app': application('voting-app'),
   'scenario-drupal': application('drupal'),
   'scenario-blog': blog,

@@ -18,6 +18,7 @@ import { SizeForm } from './size-form.tsx';
 
 const descriptions: Readonly<Record<string, string>> = {
   'first-swarm': t`Five nodes run six replicas of a web server. Start here.`,
+  'my-app': t`Build a Node.js app, and make it survive failures.`,
   'voting-app': t`Five services call each other over two networks.`,
   drupal: t`A web site finds its database by name.`,
   blog: t`A stack with MySQL. Write a post in the Browser tab.`,
