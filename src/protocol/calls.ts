@@ -318,6 +318,11 @@ export const CALLS = {
   }).answers<{
     watched: { span: WatchedSpan; run: Run }[] | null;
   }>(),
+  /** Runs these dots again, and returns the cluster at the end of each. */
+  'what-if-ends': call({
+    question: typed<Question>(questionSchema),
+    dots: typed<readonly RunRef[]>(dotsSchema),
+  }).answers<{ ends: Snapshot[] | null }>(),
   /** The actions up to the playhead that a question can be about, the latest first. */
   'what-if-actions': call({}).answers<{ actions: Repeatable[] }>(),
   /** Tries one of a lesson's checks on a copy of the shown simulation. */

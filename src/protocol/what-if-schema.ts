@@ -1,6 +1,6 @@
 /** Checks a question that comes from a link, a file or another program. The page does not load this file. */
 import * as v from 'valibot';
-import { MAX_CHANGES, MAX_LINES, MAX_MANAGERS, MAX_RUNS, TIMINGS } from './what-if.ts';
+import { FAILURE_KINDS, MAX_CHANGES, MAX_LINES, MAX_MANAGERS, MAX_RUNS, TIMINGS } from './what-if.ts';
 
 const whole = (least: number, most = Number.MAX_SAFE_INTEGER) =>
   v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));
@@ -40,6 +40,7 @@ const inquirySchema = v.object({
   commands: v.optional(v.string()),
   isPrice: v.optional(v.boolean()),
   target: v.optional(v.string()),
+  failure: v.optional(v.picklist(FAILURE_KINDS)),
   dots: v.optional(v.pipe(dotsSchema, v.minLength(1))),
 });
 

@@ -54,13 +54,31 @@ export interface Inquiry {
   commands?: string | undefined;
   /** It is about the setting's price, in place of the subject's action. */
   isPrice?: boolean | undefined;
-  /** The host that the subject's fault hits, in place of its own. */
+  /** The node or service that fails, and how, in place of the subject's own. With `FAILURE`, the two are compared. */
   target?: string | undefined;
+  failure?: FailureKind | undefined;
   /** The runs that are being watched. */
   dots?: readonly RunRef[] | undefined;
 }
 
+/** The failures that the question's menus offer. A crash hits a task of a service, and the others hit a node. */
+export const FAILURE_KINDS = [
+  'power-off',
+  'cable-cut',
+  'daemon-stop',
+  'disk-lost',
+  'drain',
+  'container-crash',
+] as const;
+export type FailureKind = (typeof FAILURE_KINDS)[number];
+
+export interface Failure {
+  kind: FailureKind;
+  target: string;
+}
+
 /** These stand in the menu beside the settings. */
+export const FAILURE = 'failure';
 export const COMMANDS = 'commands';
 export const NOTHING = 'nothing';
 export const MANAGERS_TABLE = 'managers-table';
@@ -143,6 +161,10 @@ export interface Circumstances {
   targets: readonly string[];
   /** The action, if it is one fault of one host. It could then hit another. */
   fault: Extract<Fault, { machine: string }> | null;
+  /** The action, if the menus can state it. */
+  failure: Failure | null;
+  /** The containers of the running tasks. */
+  containers: readonly { service: string; host: string; name: string }[];
   services: readonly ServiceSettings[];
   /** The first run of the unchanged cluster, which shows what the action affects. */
   run: Run;

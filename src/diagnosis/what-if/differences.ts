@@ -14,6 +14,8 @@ export interface Difference {
 
 /** Luck passes this z score with a probability of 1 in 500, so in fewer than 1 in 80 questions with six measures. */
 const CLEAR_SCORE = 3.09;
+/** Luck passes this one in 1 of 20 questions. */
+const LIKELY_SCORE = 1.96;
 /** A smaller shift may be real, as the few milliseconds for another manager are, but nobody would notice it. */
 const LEAST_SHARE = 0.03;
 const LEAST_SECONDS = 0.02;
@@ -66,10 +68,37 @@ export function differencesOf(unchanged: Pick<Variant, 'runs'>, changed: Pick<Va
   });
 }
 
+/** Runs without an end count by their number, so that one of them does not make every shift of the others noticeable. */
 function isNoticeable(measure: Measure, first: readonly number[], second: readonly number[]): boolean {
-  const [before, after] = [mean(first), mean(second)];
-  if (!Number.isFinite(before + after)) return true;
+  const endless = (sample: readonly number[]): number[] => sample.map((figure) => Number(!Number.isFinite(figure)));
+  if (Math.abs(rankScore(endless(first), endless(second))) >= LIKELY_SCORE) return true;
+  const [before, after] = [mean(first.filter(Number.isFinite)), mean(second.filter(Number.isFinite))];
   return Math.abs(after - before) >= Math.max(LEAST_SHARE * before, isTime(measure) ? LEAST_SECONDS : 0);
+}
+
+/** In how many of its runs a variant has some harm. */
+interface Frequency {
+  count: number;
+  total: number;
+}
+
+/**
+ * Returns 1 if a change makes a grave harm more frequent, -1 if it makes it rarer, and otherwise 0. One run is enough
+ * to blame it for a harm that never happens without it.
+ */
+export function graveShift(usual: Frequency, changed: Frequency): number {
+  if (usual.count === 0) return Math.sign(changed.count);
+  if (usual.count === usual.total && changed.count === 0) return -1;
+  const sample = ({ count, total }: Frequency): number[] =>
+    Array.from({ length: total }, (_, run) => Number(run < count));
+  const score = rankScore(sample(usual), sample(changed));
+  return Math.abs(score) >= (changed.count === 0 ? LIKELY_SCORE : CLEAR_SCORE) ? Math.sign(score) : 0;
+}
+
+/** True if one sample is at least twice the other, by more than luck. */
+export function isClearlyApart(first: readonly number[], second: readonly number[]): boolean {
+  const [one, other] = [median(first), median(second)];
+  return Math.max(one, other) >= 2 * Math.min(one, other) && Math.abs(rankScore(first, second)) >= CLEAR_SCORE;
 }
 
 const mean = (sample: readonly number[]): number => sample.reduce((sum, value) => sum + value, 0) / sample.length;

@@ -35,7 +35,7 @@ export async function checkClassPath(browser: Browser, address: string, passed: 
   await run(browser, 'docker service scale -d web=8', 20);
   await run(browser, 'docker-machine kill node5', 35);
   await press(browser, 'What if…');
-  await shows(browser, FRONT, /The tasks would be back about \d+ s sooner/);
+  await shows(browser, FRONT, /the tasks of web would be back about \d+ s sooner/);
   await press(browser, 'Back to the cluster');
   passed('What if answers');
 

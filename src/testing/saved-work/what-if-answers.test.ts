@@ -18,8 +18,8 @@ const START_FIRST = 'docker service update --update-order start-first web';
 /** The fewest runs that can show a difference. */
 const FEW = 8;
 
-async function ask(action: string, timing: Timing, line: string, runs?: number): Promise<Answer> {
-  const subject = { is: 'scenario', setup: [], action: [action] } as const;
+async function ask(action: string, timing: Timing, line: string, runs?: number, setup: string[] = []): Promise<Answer> {
+  const subject = { is: 'scenario', setup, action: [action] } as const;
   const question = { subject, changes: [{ name: 'typed', lines: [line], timing }], runs };
   return (await call({ call: 'what-if', question })).answer!;
 }
@@ -36,42 +36,130 @@ test.each<[Timing, string]>([
 ])('it is no cure to shut a service down %s: %s', async (timing, line) => {
   const answer = await ask(KILL, timing, line, 1);
   const verdict = verdictOf(answer);
-  expect(verdict).toMatchObject({ headline: 'The change would shut down web.', missed: [], withdrawn: ['web'] });
+  expect(verdict).toMatchObject({ headline: 'Worse: the change would shut down web.', missed: [], isHarmful: true });
   expect(changedSample(answer, 'recovered')).toEqual([Number.POSITIVE_INFINITY]);
   expect(changedSample(answer, 'failedRequests').filter(Number.isFinite)).toEqual([]);
-  expect([caveatsOf(answer), caveatsOf(answer, verdict.withdrawn)]).toEqual([['The change shuts down web.'], []]);
+  expect([caveatsOf(answer), caveatsOf(answer, verdict.told)]).toEqual([['The change shuts down web.'], []]);
 });
 
 test('it is no cure to take the port from the clients', async () => {
   const answer = await ask(KILL, 'before', 'docker service update --publish-rm 80 web', 1);
-  expect(verdictOf(answer).headline).toBe('The change would leave web without a published port.');
+  expect(verdictOf(answer).headline).toBe('Worse: the change would leave web without a published port.');
   expect(changedSample(answer, 'failedRequests')).toEqual([]);
 });
 
 test('a service that the action removes is not blamed on the change', async () => {
   const answer = await ask('docker service rm web', 'before', 'docker service scale web=2', 1);
-  expect([verdictOf(answer).headline, caveatsOf(answer)]).toEqual(['No clear difference.', []]);
+  expect([verdictOf(answer).headline, caveatsOf(answer)]).toEqual([
+    'The same either way: no task would be missing.',
+    [],
+  ]);
 });
 
 test('a paused update has not ended, even if no task is missing', async () => {
   const answer = await ask(BROKEN, 'before', START_FIRST, FEW);
   expect(changedSample(answer, 'recovered')).toEqual([Number.POSITIVE_INFINITY]);
-  expect(verdictOf(answer)).toMatchObject({ headline: 'No task would be missing.', rest: ['The update is paused.'] });
+  expect(verdictOf(answer)).toMatchObject({
+    headline: 'Better: web would keep all its tasks.',
+    rest: expect.arrayContaining(['Either way, the update of web would fail, and stay paused.']),
+  });
 });
 
-test('the requests that a drained node loses are in the headline, and explained', async () => {
+test('the requests that a drained node loses are explained', async () => {
   const answer = await ask(KILL, 'before', 'docker node update --availability drain node4');
   const { headline, rest } = verdictOf(answer);
-  expect(headline).toBe('The fault would miss web, but requests would fail all the same.');
+  expect(headline).toBe("No fair test: the change moves web out of this fault's way.");
   expect(rest).toContain('The clients keep calling node4 until it is marked Down, and those requests fail.');
 });
 
 test('a second dead worker is named, and so are the requests that it costs', async () => {
   const answer = await ask(KILL, 'after', '!power-off node5', FEW);
   const { headline, rest } = verdictOf(answer);
-  expect([headline, ...rest].join(' ')).toMatch(/Failed requests would go from \d to \d+\./);
+  expect(headline).toMatch(/^Worse: the loss of node4 and node5 would cost \d+ failed requests instead of \d\./);
   expect(rest).toContain('node4 and node5 would be marked Down.');
   expect(measureTitle('noticed', answer.variants.slice(1))).toBe('Until node4 and node5 are marked Down');
+});
+
+const PIN = 'node.hostname==node4';
+const redis = (options: string): string[] => [
+  'docker node update --availability pause node5',
+  `docker service create --name db ${options} --mount src=data,dst=/data redis redis-server --appendonly yes`,
+  'docker node update --availability active node5',
+  'node4: docker exec $(docker ps -qf name=db) redis-cli set a 1',
+];
+const [FREE, PINNED] = [redis('--constraint node.role==worker'), redis(`--constraint ${PIN}`)];
+
+test.each<[string, string, string[], Timing, RegExp, RegExp, boolean]>([
+  [
+    'docker service scale db=2',
+    KILL,
+    FREE,
+    'before',
+    /^Worse: db would keep 2 separate sets of data\.$/,
+    /^Each replica keeps its own data/,
+    true,
+  ],
+  [
+    KILL,
+    '!power-off node2',
+    FREE,
+    'instead',
+    /^Worse: db would leave 1 key behind on node4\.$/,
+    /^A local volume does not follow/,
+    true,
+  ],
+  [
+    `docker service update --constraint-add ${PIN} db`,
+    KILL,
+    FREE,
+    'before',
+    /^A trade-off: db would not leave 1 key behind/,
+    /^The catch: db would stay without any task\. .*--constraint/,
+    true,
+  ],
+  [
+    `docker service update --constraint-rm ${PIN} db`,
+    KILL,
+    PINNED,
+    'before',
+    /^Worse: db would leave 1 key behind on node4\.$/,
+    /outweighs the gain: db would have all its tasks/,
+    true,
+  ],
+  [
+    'docker service update --update-order start-first db',
+    'docker service update -d --force db',
+    PINNED,
+    'before',
+    /^Worse: db would have several servers that write to the same files\.$/,
+    /needs its files to itself/,
+    true,
+  ],
+  [
+    'docker node promote node2 node3',
+    '!power-off node1',
+    ['docker node demote node2 node3'],
+    'before',
+    /^Better: the swarm would recover from the loss of node1 in \d+ s instead of never\.$/,
+    /^2 of 3 managers are still a majority/,
+    false,
+  ],
+  [
+    'docker service update --restart-delay 1m web',
+    KILL,
+    [],
+    'before',
+    /^Worse: the tasks of web would be back about 5\d s later\.$/,
+    /^New tasks wait 60 s for the restart delay, instead of 5 s/,
+    false,
+  ],
+])('the verdict on `%s` with %s has its reason', async (line, action, setup, timing, headline, reason, isHarmful) => {
+  const verdict = verdictOf(await ask(action, timing, line, isHarmful ? 1 : FEW, setup));
+  expect([verdict.headline, verdict.rest.join(' '), verdict.isHarmful]).toEqual([
+    expect.stringMatching(headline),
+    expect.stringMatching(reason),
+    isHarmful,
+  ]);
 });
 
 test('an unknown fault is refused with the names of those that exist', async () => {
@@ -83,5 +171,5 @@ test('an unknown fault is refused with the names of those that exist', async () 
 test('a question that is slightly too costly gets all its runs', { tags: ['long'] }, async () => {
   const answer = await ask(BROKEN, 'before', 'docker service update --update-parallelism 6 web');
   expect([answer.runs, caveatsOf(answer)]).toEqual([50, []]);
-  expect(verdictOf(answer).headline).toBe('Requests would fail without end.');
+  expect(verdictOf(answer).headline).toBe('Worse: web would stay without any task. As it was: 5 of 6.');
 });

@@ -2,9 +2,11 @@
  * Answers a session's What if calls. They work on copies, so the session's own time goes on meanwhile. The latest
  * experiment is kept, because the next question is usually about the same action.
  */
+
 import { t } from '@lingui/core/macro';
 import { CallError } from '../../protocol/call-error.ts';
 import { latestSubject, type Repeatable } from '../../protocol/repeatable.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { Answer, Circumstances, Question, Run, RunRef, WatchedSpan } from '../../protocol/what-if.ts';
 import { unlessCancelled } from '../../sandbox/copy/run-copies.ts';
@@ -54,6 +56,12 @@ export class SessionWhatIf {
         postedAt = platform.wallNow();
         onProgress(answer);
       }),
+    );
+  }
+
+  ends(question: Question, dots: readonly RunRef[], isCancelled: () => boolean): Promise<Snapshot[] | null> {
+    return this.#with(question, isCancelled, async (experiment) =>
+      (await experiment.record(question, dots)).map(({ last }) => last),
     );
   }
 

@@ -409,6 +409,10 @@ export class Session {
       if (runs) await this.#watch(runs);
       return { watched: runs?.map(({ span, run }) => ({ span, run })) ?? null };
     },
+    'what-if-ends': async ({ question, dots }) => {
+      const isStopped = this.#stopTest();
+      return { ends: await (await this.#loadWhatIf()).ends(question, dots, isStopped) };
+    },
     'what-if-actions': async () => ({ actions: (await this.#loadWhatIf()).actions() }),
     // Time goes on during a trial or a rehearsal, because each runs on its own copy of the cluster.
     try: async ({ check }) => {

@@ -9,7 +9,7 @@ import { type Fault, hostsOfFault } from '../../../protocol/faults.ts';
 import { fieldsOf } from '../../../protocol/fields-of.ts';
 import type { DirectoryEntry } from '../../../protocol/replay.ts';
 import { text } from '../../../protocol/untrusted.ts';
-import type { Circumstances } from '../../../protocol/what-if.ts';
+import { type Circumstances, FAILURE_KINDS } from '../../../protocol/what-if.ts';
 import { SECOND, type Trial } from '../../copy/trial.ts';
 import { isChange } from '../../history/action-log.ts';
 import type { RecordedInput } from '../../simulation/recording.ts';
@@ -64,6 +64,21 @@ export class Action {
   get fault(): Circumstances['fault'] {
     const input = this.#steps.length === 1 ? this.#steps[0]!.input : null;
     return input?.kind === 'fault' && 'machine' in input.fault && this.hosts.length === 1 ? input.fault : null;
+  }
+
+  /** See `Circumstances`. */
+  get failure(): Circumstances['failure'] {
+    if (this.#steps.length !== 1) return null;
+    const [{ input, refers }, [target]] = [this.#steps[0]!, this.hosts];
+    const fault = input.kind === 'fault' ? input.fault : null;
+    const { path = '', body } = input.kind === 'request' ? input.request : {};
+    if (fault?.kind === 'container-crash' || path.endsWith('/kill')) {
+      const service = refers[0] && slotOf(refers[0].entry)?.replace(/\.\w+$/, '');
+      return service ? { kind: 'container-crash', target: service } : null;
+    }
+    if (target === undefined || (fault?.kind === 'disk-lost' && fault.what === 'raft')) return null;
+    const kind = fieldsOf(body).Availability === 'drain' ? 'drain' : FAILURE_KINDS.find((one) => one === fault?.kind);
+    return kind ? { kind, target } : null;
   }
 
   /** True if it disturbs hosts, links or clients, which can take a while to show. */

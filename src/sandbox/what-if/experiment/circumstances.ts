@@ -1,4 +1,5 @@
 /** Reads the settings of a copy that a question can change. */
+
 import type { Service } from '../../../docker/engine-api.ts';
 import { RAFT_TIMING } from '../../../engine/manager/raft-node.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -6,6 +7,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Circumstances, ServiceSettings } from '../../../protocol/what-if.ts';
 import { SECOND, type Trial } from '../../copy/trial.ts';
 import { conditionOf } from '../../observer/condition.ts';
+import { standingsOf } from '../../observer/standing.ts';
 
 const DEFAULT_HEARTBEAT: Micros = 5 * SECOND;
 const NANOS = 1e9;
@@ -21,7 +23,7 @@ function servicesOf(trial: Trial, leader: string | null): Service[] {
   return listed.map((service) => withDefaults(service)!.body as Service);
 }
 
-export function circumstancesOf(trial: Trial): Omit<Circumstances, 'run' | 'targets' | 'fault'> {
+export function circumstancesOf(trial: Trial): Omit<Circumstances, 'run' | 'targets' | 'fault' | 'failure'> {
   const { world } = trial;
   const snapshot = world.snapshot();
   const { leader, absent } = conditionOf(snapshot);
@@ -38,6 +40,9 @@ export function circumstancesOf(trial: Trial): Omit<Circumstances, 'run' | 'targ
       role ? { name, role, address, isUp: !absent.includes(name) } : [],
     ),
     hosts: snapshot.machines.map(({ name }) => name),
+    containers: [...standingsOf(snapshot).values()].flatMap(({ service, live }) =>
+      live.map(({ machine, container }) => ({ service: service.name, host: machine, name: container.name })),
+    ),
     services: servicesOf(trial, leader)
       .filter(({ Spec }) => Spec.Mode?.Replicated ?? Spec.Mode?.Global)
       .map((service) => settingsOf(service, shared)),

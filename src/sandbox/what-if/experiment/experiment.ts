@@ -46,6 +46,7 @@ export interface RecordedDot extends WatchedSpan {
   world: World;
   inputs: readonly RecordedInput[];
   run: Run;
+  last: Snapshot;
 }
 
 /** A cluster at rest. `broken` are the services that lack tasks all the same. */
@@ -105,6 +106,8 @@ export class Experiment {
   readonly #wasBusy: boolean;
   readonly #offering: Offering;
   #usual: Repeated | undefined;
+  /** The variants of the latest question, whose runs are asked for again to be shown. */
+  #latest: { changes: string; variants: PreparedVariant[] } | undefined;
 
   private constructor(setting: Setting, rested: Rested, action: Action, wasBusy: boolean) {
     this.#setting = setting;
@@ -128,7 +131,8 @@ export class Experiment {
 
   async circumstances(): Promise<Circumstances> {
     const { run } = await this.#usualOutcome();
-    return { ...circumstancesOf(this.#rested.copy()), targets: this.#action.hosts, fault: this.#action.fault, run };
+    const { hosts: targets, fault, failure } = this.#action;
+    return { ...circumstancesOf(this.#rested.copy()), targets, fault, failure, run };
   }
 
   /** `onRuns` gets the answer each time that every variant has one more run. Throws `CallError` if a change fails. */
@@ -171,7 +175,7 @@ export class Experiment {
       const earlier = trial.inputs.length;
       const run = await this.#run(trial, variant.action, dot.variant);
       const span = { from: world.now, actionAt: world.now + LEAD_IN, end: trial.world.now };
-      recorded.push({ ...span, world, inputs: trial.inputs.slice(earlier), run });
+      recorded.push({ ...span, world, inputs: trial.inputs.slice(earlier), run, last: trial.world.snapshot() });
     }
     return recorded;
   }
@@ -180,11 +184,17 @@ export class Experiment {
     return this.#rested.broken.filter((service) => !this.#action.mayRepair(service));
   }
 
+  async #variants(changes: readonly Change[]): Promise<PreparedVariant[]> {
+    const key = JSON.stringify(changes);
+    if (this.#latest?.changes !== key) this.#latest = { changes: key, variants: await this.#prepareVariants(changes) };
+    return this.#latest.variants;
+  }
+
   /**
    * All variants meet the action at the same age. Otherwise one whose change takes longer would, for example, have
    * gathered more data to lose.
    */
-  async #variants(changes: readonly Change[]): Promise<PreparedVariant[]> {
+  async #prepareVariants(changes: readonly Change[]): Promise<PreparedVariant[]> {
     const all: Change[] = [{ name: 'unchanged', lines: [] }, ...changes];
     const firsts: Changed[] = [];
     const actions: ({ action: Action } & Pick<Variant, 'interrupted'>)[] = [];

@@ -1,7 +1,7 @@
-/** Words the answer to a question, and the names and figures of its measures. */
+/** Words the names and figures of an answer's measures, and the part that luck plays. */
 import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
-import { type Difference, isTime, measuresOf, sampleOf } from '../../../diagnosis/what-if/differences.ts';
+import { isTime, measuresOf, sampleOf } from '../../../diagnosis/what-if/differences.ts';
 import { shortList } from '../../../diagnosis/words/wording.ts';
 import { isPaused, type Measure } from '../../../protocol/outcome.ts';
 import type { Answer, Run, Variant } from '../../../protocol/what-if.ts';
@@ -33,7 +33,7 @@ const awaitedNodes = ({ figures, failedNodes, markedDown }: Run): readonly strin
   figures.noticed === null ? failedNodes : markedDown;
 
 /** The update is paused, and nothing else is wrong. */
-export const isOnlyPaused = ({ update, short, shutDown, figures }: Run): boolean =>
+const isOnlyPaused = ({ update, short, shutDown, figures }: Run): boolean =>
   isPaused(update) && short.length === 0 && !shutDown && figures.leaderless !== null;
 
 export function measureTitle(measure: Measure, variants: readonly Pick<Variant, 'runs'>[]): string {
@@ -101,93 +101,4 @@ export function luckText(answer: Answer): string {
   return measure === 'leaderless'
     ? t`By luck alone, the election takes from ${least} to ${most}.`
     : t`By luck alone, the recovery takes from ${least} to ${most}.`;
-}
-
-export function differenceText(difference: Difference, unchanged: Variant, changed: Variant): string {
-  const { measure, isLess, before, after } = difference;
-  const [endedBefore, ended] = [unchanged, changed].map(
-    ({ runs }) => sampleOf(runs, measure).filter(Number.isFinite).length,
-  ) as [number, number];
-  const total = sampleOf(changed.runs, measure).length;
-  const time = roughly(after);
-  if (ended === 0) return neverText(measure);
-  if (!isTime(measure)) return countText(difference);
-  if (endedBefore === 0 && ended === total) {
-    if (measure === 'noticed') return t`The failure would be noticed, after about ${time}.`;
-    if (measure === 'leaderless' && after === 0) return t`The swarm would keep its leader.`;
-    if (measure === 'recovered' && unchanged.runs.every(isOnlyPaused))
-      return changed.runs.every(({ update }) => update)
-        ? t`The update would end, after about ${time}.`
-        : t`No update would be left paused.`;
-    if (measure === 'recovered' && !changed.runs.some(({ wasShort }) => wasShort)) return t`No task would be missing.`;
-    return measure === 'leaderless'
-      ? t`The swarm would have a leader again, after about ${time}.`
-      : t`All tasks would run again, after about ${time}.`;
-  }
-  if (!Number.isFinite(before + after) || (before === after && ended !== endedBefore))
-    return measure === 'noticed'
-      ? t`The failure would be noticed in ${ended} of ${total} runs, instead of ${endedBefore}.`
-      : t`The swarm would recover in ${ended} of ${total} runs, instead of ${endedBefore}.`;
-  // The ranks differ, and the medians do not, or the other way round.
-  if (after === before || isLess !== after < before)
-    return isLess ? t`Slow runs would be rarer.` : t`Slow runs would be more frequent.`;
-  const shift = roughly(Math.abs(after - before));
-  if (measure === 'noticed')
-    return isLess
-      ? t`The failure would be noticed about ${shift} sooner.`
-      : t`The failure would be noticed about ${shift} later.`;
-  if (measure === 'leaderless') {
-    if (after === 0) return t`The swarm would keep its leader.`;
-    return isLess
-      ? t`A leader would be elected about ${shift} sooner.`
-      : t`A leader would be elected about ${shift} later.`;
-  }
-  if (after === 0) return t`No task would be missing.`;
-  if ([unchanged, changed].every(({ runs }) => runs.some(({ update }) => update)))
-    return isLess ? t`The update would end about ${shift} sooner.` : t`The update would end about ${shift} later.`;
-  if (changed.runs.some(({ figures }) => 'noticed' in figures))
-    return isLess
-      ? t`The tasks would be back about ${shift} sooner.`
-      : t`The tasks would be back about ${shift} later.`;
-  return isLess ? t`All tasks would run about ${shift} sooner.` : t`All tasks would run about ${shift} later.`;
-}
-
-export function neverText(measure: Measure): string {
-  if (measure === 'noticed') return t`The failure would not be noticed.`;
-  if (measure === 'leaderless') return t`The swarm would be left without a leader.`;
-  return measure === 'recovered' ? t`The swarm would not recover.` : t`Requests would fail without end.`;
-}
-
-function countText({ measure, isLess, before: was, after: is }: Difference): string {
-  const [before, after] = [figureText(measure, was), figureText(measure, is)];
-  if (measure === 'falseAlarms' && was === 0 && is > 0) return t`A working node would be marked Down by mistake.`;
-  if (measure === 'falseAlarms')
-    return isLess
-      ? t`A working node would be marked Down less often.`
-      : t`A working node would be marked Down more often.`;
-  if (measure === 'lostData') {
-    if (is === 0 && isLess) return t`No data would be lost.`;
-    return isLess ? t`Less data would be lost.` : t`More data would be lost.`;
-  }
-  if (is === 0 && was > 0) return t`Typically, no request would fail.`;
-  if (!Number.isFinite(was)) return t`Requests would stop failing.`;
-  if (!Number.isFinite(is) || is === was) return isLess ? t`Fewer requests would fail.` : t`More requests would fail.`;
-  return t`Failed requests would go from ${before} to ${after}.`;
-}
-
-/** Says how the runs that did not recover have ended. */
-export function endingText({ runs }: Variant, isChanged: boolean): string[] {
-  const endless = runs.filter(({ figures }) => figures.recovered === null || figures.leaderless === null);
-  const [stuck] = endless;
-  const isRolledBack = runs.every(({ update }) => update === 'rollback_completed');
-  const paused = runs.every(({ update }) => isPaused(update)) ? [t`The update is paused.`] : [];
-  if (!stuck) return isChanged && isRolledBack ? [t`The update is rolled back.`] : [];
-  const [count, total] = [runs.length - endless.length, runs.length];
-  if (count > 0) return [t`Luck decides: the swarm recovers in ${count} of ${total} runs.`];
-  if (stuck.figures.leaderless === null) return [t`No leader is elected, so no task is replaced.`];
-  const time = roughly(stuck.seconds);
-  if (!stuck.short[0])
-    return [isPaused(stuck.update) ? t`The update is paused.` : t`The update is still under way after ${time}.`];
-  const { service, running, desired } = stuck.short[0];
-  return [...paused, t`After ${time}, ${service} still has ${running} of ${desired} tasks.`];
 }

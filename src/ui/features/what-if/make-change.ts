@@ -1,24 +1,33 @@
 /** Carries out a change in the user's own cluster. */
 import { quoteForReading } from '../../../lib/text/quoting.ts';
 import { readFault } from '../../../protocol/fault-syntax.ts';
-import { commandHost, runEffect, shownTerminal } from '../../actions/effects.ts';
+import { type Effect, runEffect } from '../../actions/effects.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { showTerminal } from '../../state/dock.ts';
-import { typeCommand } from '../../state/terminal-sessions.ts';
 
-/** The lines have just run on copies, so they are valid. Commands are typed, as one line, on a manager. */
-export function makeChange(lines: readonly string[]): void {
+/** Each step waits for the one before it, as on the copies, and one that fails ends the change. */
+export async function makeChange(lines: readonly string[]): Promise<void> {
   closeDialog();
-  const commands: string[] = [];
-  for (const line of lines) {
-    if (/^![a-z]/i.test(line)) void runEffect({ type: 'fault', fault: readFault(line.slice(1)) });
-    else commands.push(line.replace(/^wait (?=\d)/, 'sleep ').replace(/^([\w.-]+):\s+(.*)$/s, onHost));
+  showTerminal();
+  const { sessionNumber } = useCluster.getState();
+  for (const [index, effect] of effectsOf(lines).entries()) {
+    const { exit } = await runEffect(effect, index > 0);
+    if (exit !== 0 || useCluster.getState().sessionNumber !== sessionNumber) return;
   }
-  const { snapshot } = useCluster.getState();
-  if (commands.length === 0 || !snapshot) return;
-  showTerminal(commandHost(snapshot, shownTerminal()) ?? shownTerminal());
-  typeCommand(shownTerminal(), commands.join(' && '));
+}
+
+/** The lines have just run on copies, so they are valid. Commands that follow each other share a manager's shell. */
+function effectsOf(lines: readonly string[]): Effect[] {
+  const effects: Effect[] = [];
+  for (const line of lines) {
+    const last = effects.at(-1);
+    const command = line.replace(/^wait (?=\d)/, 'sleep ').replace(/^([\w.-]+):\s+(.*)$/s, onHost);
+    if (/^![a-z]/i.test(line)) effects.push({ type: 'fault', fault: readFault(line.slice(1)) });
+    else if (last?.type === 'command') last.command += ` && ${command}`;
+    else effects.push({ type: 'command', host: null, command });
+  }
+  return effects;
 }
 
 const onHost = (_: string, host: string, command: string): string =>

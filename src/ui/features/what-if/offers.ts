@@ -1,6 +1,8 @@
 /** The settings that a question can change, each with its values and their commands. Those that mattered come first. */
-import { t } from '@lingui/core/macro';
+
+import { plural, t } from '@lingui/core/macro';
 import { spanText } from '../../../diagnosis/words/span-text.ts';
+import { majorityOf } from '../../../protocol/reachability.ts';
 import { commandToSet, durationValue, SETTINGS, type Setting } from '../../../protocol/settings.ts';
 import { type Circumstances, MAX_MANAGERS, type ServiceSettings } from '../../../protocol/what-if.ts';
 
@@ -17,10 +19,14 @@ export interface Offer {
   label: string;
   /** The value that it has. */
   now: string;
+  /** Names a number where it stands alone, as above a column. */
+  counted?(count: number): string;
   /** The first is the one to begin with. */
   choices: readonly Choice[];
   /** A sentence on what the setting does. */
   about: string;
+  /** What a choice costs in other situations. It continues a sentence. */
+  catchOf?(value: string): string | undefined;
   /** It has had a say in what happened. */
   hasMattered: boolean;
   isSimulatorOnly?: true;
@@ -31,12 +37,14 @@ export interface Offer {
 /** A menu with the settings of more services would be too long to read. */
 const MAX_SERVICES = 3;
 
-export function offersFor(circumstances: Circumstances): Offer[] {
+/** `asked` is the id of a setting to offer even if the action leaves its service alone. */
+export function offersFor(circumstances: Circumstances, asked?: string): Offer[] {
   const { run, services } = circumstances;
   const involved = services.filter(({ name }) => run.disturbed.includes(name) || run.hit.includes(name));
   const storesFirst = involved.toSorted((a, b) => b.volumes.length - a.volumes.length);
   const chosen = (involved.length > 0 ? storesFirst : services).slice(0, MAX_SERVICES);
-  const ofServices = chosen.flatMap((service) => serviceOffers(service, circumstances));
+  const named = services.filter(({ name }) => name === asked?.split(' ')[1]);
+  const ofServices = [...new Set([...chosen, ...named])].flatMap((service) => serviceOffers(service, circumstances));
   const ofSwarm = [heartbeatOffer(circumstances), managersOffer(circumstances), spreadOffer(circumstances)];
   const known = [...ofSwarm, ...ofServices];
   const further = run.settings.flatMap((setting) =>
@@ -48,8 +56,8 @@ export function offersFor(circumstances: Circumstances): Offer[] {
 }
 
 /** Returns the name of the setting that most people would ask about first. */
-function likeliest({ run: { figures, failedNodes, update, settings } }: Circumstances): string {
-  if (figures.lostData) return 'volume';
+function likeliest({ run: { figures, data, failedNodes, update, settings } }: Circumstances): string {
+  if (data.some(({ is }) => is !== 'split')) return 'volume';
   if ('leaderless' in figures) return 'managers';
   if (update) return update === 'completed' ? 'update-order' : 'update-failure-action';
   if (figures.recovered === null && settings.some(({ name }) => name === 'constraint')) return 'constraint';
@@ -92,6 +100,8 @@ function heartbeatOffer({ heartbeat, nodes, run }: Circumstances): Offer {
     now: secondsText(heartbeat),
     choices: durations([1, 2, 5, 10, 30], heartbeat, (value) => `docker swarm update --dispatcher-heartbeat ${value}`),
     about: t`The leader gives up on a node after three missed heartbeats.`,
+    catchOf: (value) =>
+      Number(value) < heartbeat ? t`on a slow link, a working node is sooner marked Down by mistake.` : undefined,
     hasMattered: run.failedNodes.length > 0 || run.settings.some(({ name }) => name === 'dispatcher-heartbeat'),
     ...(worker && {
       price: {
@@ -112,6 +122,7 @@ function managersOffer(circumstances: Circumstances): Offer {
     id: 'managers',
     label: t`the number of managers`,
     now: String(now),
+    counted: (count) => plural(count, { one: '# manager', other: '# managers' }),
     choices: counts
       .sort((a, b) => Number(b === nextOdd) - Number(a === nextOdd))
       .map((count) => ({
@@ -123,9 +134,13 @@ function managersOffer(circumstances: Circumstances): Offer {
       typeof run.figures.leaderless === 'number'
         ? t`The first manager to time out starts the election. It needs the votes of a majority, the dead ones counted.`
         : t`A leader needs the votes of a majority of all managers, the dead ones included.`,
+    catchOf: (value) =>
+      spareOf(Number(value)) < spareOf(now) ? t`the swarm survives the loss of fewer managers.` : undefined,
     hasMattered: 'leaderless' in run.figures,
   };
 }
+
+const spareOf = (managers: number): number => managers - majorityOf(managers);
 
 /** The nodes that the action hits keep their role where they can, so that it stays the same action. */
 function managerLines(more: number, { nodes, hosts, targets, leader }: Circumstances): string[] {
@@ -196,17 +211,20 @@ function serviceOffers(service: ServiceSettings, { run, nodes, targets }: Circum
       now: secondsText(restartDelay),
       choices: durations([0, 1, 5, 15, 60], restartDelay, option('restart-delay')),
       about: t`A replacement waits for the restart delay, which keeps a broken program from restarting in a tight loop.`,
+      catchOf: (value) => (value === '0' ? t`a broken program restarts in a tight loop.` : undefined),
     }),
     offer(
       'replicas',
       {
         label: t`the replicas of ${name}`,
         now: String(replicas),
+        counted: (count) => plural(count, { one: '# replica', other: '# replicas' }),
         choices:
           replicas === null
             ? []
             : words([2 * replicas || 1, 1, 2, 3, 5, 10], replicas, (count) => `docker service scale ${name}=${count}`),
         about: t`A service needs a second replica to serve while one is missing. More replicas do not speed up a replacement.`,
+        catchOf: (value) => (value === '1' ? t`nothing serves while a single replica is replaced.` : undefined),
       },
       run.disturbed.includes(name),
     ),
@@ -302,7 +320,7 @@ function serviceOffers(service: ServiceSettings, { run, nodes, targets }: Circum
             : [],
         about: t`A local volume stays on its node. A shared one follows the task, as long as its server runs.`,
       },
-      Boolean(run.figures.lostData),
+      run.data.some((harm) => harm.service === name),
     ),
     offer('publish-mode', {
       label: t`the publishing mode of ${name}`,

@@ -1,17 +1,16 @@
-/** A question about one action: the sentence with its menus, the answer, and the dots. */
-import { t } from '@lingui/core/macro';
+/** A question about one action: the sentence with its menus, the verdict, and what differs or the dots. */
+import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import { TriangleAlert } from 'lucide-react';
-import { type JSX, useEffect } from 'react';
+import { ChartScatter, Play, Table2, TriangleAlert } from 'lucide-react';
+import { type JSX, useEffect, useState } from 'react';
 import { caveatsOf } from '../../../diagnosis/what-if/caveats.ts';
-import { sampledRuns, sampleOf } from '../../../diagnosis/what-if/differences.ts';
-import { medianIndex } from '../../../lib/statistics.ts';
-import type { Measure } from '../../../protocol/outcome.ts';
 import {
   type Answer,
   type Circumstances,
   COMMANDS,
   DEFAULT_RUNS,
+  FAILURE,
+  type Failure,
   type Inquiry,
   MANAGERS_TABLE,
   NOTHING,
@@ -33,11 +32,21 @@ import { linesText } from './action-words.ts';
 import { chartedMeasures } from './answer-words.ts';
 import { Chart } from './chart.tsx';
 import { CommandsForm, linesOf } from './commands-form.tsx';
+import {
+  anotherFailure,
+  chosenFailure,
+  failureLines,
+  failureMenus,
+  failureText,
+  hostRunning,
+  kindText,
+  linesHitting,
+} from './failures.ts';
 import { makeChange } from './make-change.ts';
 import { noteAnswer } from './note-answer.ts';
 import { type Offer, offersFor } from './offers.ts';
 import { ExportButtons, Footer, Header, Headline, Progress, SHEET, Word } from './parts.tsx';
-import { hostRunning, linesHitting } from './retarget.ts';
+import { Summary, typicalRuns } from './summary.tsx';
 import { ask, useWork, type Work } from './use-work.ts';
 import { type Verdict, verdictOf } from './verdict.ts';
 import { Watch } from './watch.tsx';
@@ -53,21 +62,32 @@ interface Props {
 
 export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props): JSX.Element {
   const view = useCluster((state) => state.view);
-  const circumstances = useWork(JSON.stringify(subject), async () => {
-    const result = await call({ call: 'what-if-circumstances', question: { subject, changes: [] } });
-    return result.circumstances;
-  });
-  const offers = circumstances.value ? offersFor(circumstances.value) : [];
-  const isOwn = inquiry.setting === COMMANDS || inquiry.setting === NOTHING;
+  const [showsRuns, setShowsRuns] = useState(false);
+  const own = useCircumstances(subject);
+  const isComparison = inquiry.setting === FAILURE;
+  const known = own.value;
+  const other = known && (chosenFailure(inquiry, known) ?? (isComparison ? anotherFailure(known) : undefined));
+  const isOddFault = known && !known.failure && !inquiry.failure && !isComparison && known.fault;
+  const otherLines = isOddFault ? linesHitting(inquiry.target, known) : other ? failureLines(other, known) : undefined;
+  const retargeted = isComparison ? undefined : otherLines;
+  // Another failure hits other services, so other settings matter.
+  const ofOther = useCircumstances(retargeted ? subject : null, retargeted);
+  const circumstances = retargeted ? ofOther : own;
+  const offers = circumstances.value ? offersFor(circumstances.value, inquiry.setting) : [];
+  const isOwn = inquiry.setting === COMMANDS || inquiry.setting === NOTHING || isComparison;
   const offer = isOwn ? undefined : offerNamed(offers, inquiry.setting);
   const choice = offer?.choices.find(({ value }) => value === inquiry.value) ?? offer?.choices[0];
   const price = inquiry.isPrice ? offer?.price : undefined;
-  const retargeted = circumstances.value ? linesHitting(inquiry.target, circumstances.value) : undefined;
   const typed = inquiry.setting === COMMANDS ? linesOf(inquiry.commands ?? '') : [];
-  const timing = (inquiry.setting === COMMANDS && TIMINGS.find((one) => one === inquiry.value)) || 'before';
-  const lines = choice?.lines ?? typed;
-  const now = offer?.now ?? '';
-  const labels = offer && choice ? [t`${now}, as now`, choice.label] : [t`As now`, t`With the commands`];
+  const typedTiming = (inquiry.setting === COMMANDS && TIMINGS.find((one) => one === inquiry.value)) || 'before';
+  const timing = isComparison ? 'instead' : typedTiming;
+  const lines = (isComparison ? otherLines : choice?.lines) ?? typed;
+  const otherWhen = otherLines && (isOddFault || !other ? linesText(otherLines) : failureText(other));
+  const when = price?.when ?? otherWhen ?? ownWhen;
+  const now = offer?.now ?? (known?.failure ? failureText(known.failure) : ownWhen);
+  const named = (value: string): string => offer?.counted?.(Number(value)) ?? value;
+  const [before, label] = [named(now), isComparison ? when : choice && named(choice.label)];
+  const labels = label ? [t`${before}, as it was`, label] : [t`As it was`, t`With the commands`];
   const question: Question = {
     subject,
     changes: lines.length > 0 ? [{ name: labels[1]!, lines, timing }] : [],
@@ -76,12 +96,19 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
   const isReady = circumstances.value !== null && (inquiry.setting !== COMMANDS || lines.length > 0);
   const work = useWork<Answer>(isReady ? JSON.stringify(question) : null, (report) => ask(question, report));
   const answer = work.value;
-  const verdict = answer && work.state === 'done' ? verdictOf(answer) : null;
-  const when = price?.when ?? (retargeted ? linesText(retargeted) : ownWhen);
+  const isAboutLuck = isReady && lines.length === 0;
+  const about =
+    price?.about ??
+    offer?.about ??
+    (isAboutLuck ? t`Each run has other random draws, and its timers have another phase.` : '');
+  const background = { about, catch: price || !choice ? undefined : offer?.catchOf?.(choice.value) };
+  const verdict = answer && work.state === 'done' ? verdictOf(answer, background) : null;
   const revise = (change: Inquiry): void => changeInquiry({ ...inquiry, subject, ...change });
   const watch = hasOwnWorker() && work.state !== 'running' ? (dots: RunRef[]) => revise({ dots }) : null;
 
-  const title = titleOf(offer?.label, choice?.label, typed.length > 0 ? timing : null, when);
+  const title = isComparison
+    ? t`What if ${when} instead?`
+    : titleOf(offer?.label, choice?.label, typed.length > 0 ? timing : null, when);
   const headline = verdict?.headline;
   // biome-ignore lint/correctness/useExhaustiveDependencies: an answer is noted once, when it is complete.
   useEffect(() => {
@@ -91,7 +118,7 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
       setting: offer?.id ?? inquiry.setting,
       value: timing === 'before' ? choice?.value : timing,
     };
-    if (answer && verdict) void noteAnswer(asked, title, answer);
+    if (answer && verdict) void noteAnswer(asked, title, answer, verdict);
   }, [answer, headline]);
 
   if (inquiry.dots && answer && work.state !== 'running') {
@@ -109,10 +136,31 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
   }
 
   const choose = (setting: string): void =>
-    changeInquiry({ subject, setting, commands: inquiry.commands, target: inquiry.target });
+    changeInquiry({ subject, setting, commands: inquiry.commands, target: inquiry.target, failure: inquiry.failure });
   const settings = settingsMenu(offers, offer?.id ?? inquiry.setting, choose);
-  const action = price ? when : <Word sections={others}>{when}</Word>;
+  const failure = !isOddFault && (other ?? known?.failure);
+  const chooseFailure = ({ target, kind }: Failure): void =>
+    revise({ setting: offer?.id ?? inquiry.setting, target, failure: kind });
+  const menus = known && failure && failureMenus(failure, known, chooseFailure);
+  const action = price ? (
+    when
+  ) : menus ? (
+    <>
+      <Word sections={menus.targets}>{failure.target}</Word>{' '}
+      <Word sections={[menus.kinds, ...others]}>{kindText(failure.kind)}</Word>
+    </>
+  ) : (
+    <Word sections={others}>{when}</Word>
+  );
   const sentence = (): JSX.Element => {
+    if (isComparison) {
+      const change = <Word sections={settings}>{t`the failure`}</Word>;
+      return (
+        <Trans>
+          What if {change} had been another one, in which {action}?
+        </Trans>
+      );
+    }
     if (offer && choice) {
       const setting = <Word sections={settings}>{offer.label}</Word>;
       const items = offer.choices
@@ -167,25 +215,20 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
           rest={t`The commands run on a manager of each copy. Your own cluster stays as it is.`}
         />
       ) : (
-        <Status
-          work={current}
-          verdict={verdict}
-          about={
-            price?.about ??
-            offer?.about ??
-            (lines.length > 0 ? '' : t`Each run has other random draws, and its timers have another phase.`)
-          }
-        />
+        <Status work={current} verdict={verdict} about={about} />
       )}
-      {answer && verdict && <Caveats notes={caveatsOf(answer, [...verdict.missed, ...verdict.withdrawn])} />}
+      {answer && verdict && <Caveats notes={caveatsOf(answer, verdict.told)} />}
       <div className={SHEET}>
-        {answer && (
+        {answer && (isAboutLuck || showsRuns) && (
           <Chart
             answer={answer}
             labels={labels}
             differences={verdict?.differences ?? null}
             onWatch={watch && ((dot) => watch([dot]))}
           />
+        )}
+        {answer && verdict && !isAboutLuck && !showsRuns && (
+          <Summary question={question} answer={answer} verdict={verdict} labels={labels} />
         )}
         {current.state === 'failed' && (
           <CommandBlock className="m-4 overflow-auto p-3">
@@ -194,9 +237,24 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
             </pre>
           </CommandBlock>
         )}
-        {!answer && !awaitsCommands && current.state === 'running' && <LoadingBar className="m-auto w-48" />}
+        {!(answer && (isAboutLuck || showsRuns)) && !awaitsCommands && current.state === 'running' && (
+          <LoadingBar className="m-auto w-48" />
+        )}
       </div>
       <Footer>
+        {answer && verdict && !isAboutLuck && (
+          <Button
+            data-not-pictured
+            variant="quiet"
+            size="large"
+            icon={showsRuns ? Table2 : ChartScatter}
+            onClick={() => setShowsRuns(!showsRuns)}
+          >
+            {showsRuns
+              ? t`Show what differs`
+              : plural(2 * answer.runs, { one: 'Show # run', other: 'Show all # runs' })}
+          </Button>
+        )}
         <ChangeLines lines={choice?.lines ?? []} isSimulatorOnly={offer?.isSimulatorOnly ?? false} />
         {current.state === 'running' && !awaitsCommands && (
           <Progress
@@ -224,18 +282,23 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
                 answer={answer}
                 verdict={verdict}
                 circumstances={circumstances.value}
-                onChoose={(target) => revise({ target })}
+                onChoose={(target) => revise({ setting: offer?.id ?? inquiry.setting, target })}
               />
             )}
-            {subject.is === 'history' && lines.length > 0 && timing === 'before' && verdict.withdrawn.length === 0 && (
-              <Button data-not-pictured size="large" onClick={() => makeChange(lines)}>{t`Make this change`}</Button>
+            {subject.is === 'history' && lines.length > 0 && timing === 'before' && !verdict.isHarmful && (
+              <Button
+                data-not-pictured
+                size="large"
+                onClick={() => void makeChange(lines)}
+              >{t`Make this change`}</Button>
             )}
             {watch && (
               <Button
                 data-not-pictured
                 variant="primary"
                 size="large"
-                onClick={() => watch(medianRuns(answer, verdict))}
+                icon={Play}
+                onClick={() => watch(typicalRuns(answer, verdict))}
               >
                 {lines.length > 0 ? t`Watch side by side` : t`Watch the median run`}
               </Button>
@@ -245,6 +308,17 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
       </Footer>
     </>
   );
+}
+
+/** Waits while `subject` is null. */
+function useCircumstances(
+  subject: Subject | null,
+  instead?: readonly string[],
+): ReturnType<typeof useWork<Circumstances>> {
+  return useWork(subject && JSON.stringify([subject, instead]), async () => {
+    const question = { subject: subject!, changes: [], instead };
+    return (await call({ call: 'what-if-circumstances', question })).circumstances;
+  });
 }
 
 /** The question as plain text. */
@@ -290,6 +364,7 @@ function settingsMenu(
     {
       selection: 'single',
       items: [
+        item(FAILURE, t`the failure`, t`Another node or service, or another kind`),
         item(COMMANDS, t`these commands`, t`Before, instead of or after the action`),
         item(NOTHING, t`nothing`, t`How much was luck?`),
         item(MANAGERS_TABLE, t`1 to 7 managers`, t`How many failures does each size survive?`),
@@ -297,15 +372,6 @@ function settingsMenu(
     },
     { title: t`Other settings`, selection: 'single', items: items(false) },
   ];
-}
-
-/** The median of each variant, by the measure that the answer is about. */
-function medianRuns(answer: Answer, { differences }: Verdict): RunRef[] {
-  const measure: Measure = differences[0]?.measure ?? chartedMeasures(answer).charted[0] ?? 'recovered';
-  return answer.variants.map(({ runs }, variant) => ({
-    variant,
-    run: sampledRuns(runs, measure)[medianIndex(sampleOf(runs, measure))] ?? 0,
-  }));
 }
 
 function Status({
@@ -317,8 +383,7 @@ function Status({
   verdict: Verdict | null;
   about: string;
 }): JSX.Element {
-  if (verdict)
-    return <Headline text={verdict.headline} rest={[...verdict.rest, verdict.isSideEffect ? '' : about].join(' ')} />;
+  if (verdict) return <Headline text={verdict.headline} rest={verdict.rest.join(' ')} />;
   if (work.state === 'failed') return <Headline isFailure text={t`This could not be tried.`} rest="" />;
   if (work.state === 'cancelled') return <Headline text={t`Cancelled.`} rest={t`An answer needs all runs.`} />;
   return <Headline text={t`Running…`} rest={about} />;
@@ -333,7 +398,7 @@ function RetargetButton(props: {
 }): JSX.Element | null {
   const [service] = props.verdict.missed;
   const host = service && hostRunning(service, props.answer, props.circumstances);
-  if (!host || !linesHitting(host, props.circumstances)) return null;
+  if (!host || !(props.circumstances.fault ?? props.circumstances.failure)) return null;
   return (
     <Button
       data-not-pictured

@@ -1,239 +1,248 @@
 /**
- * Chooses what an answer leads with: a service that is taken away, else a grave harm, else a fault that has missed, else
- * the weightiest difference.
+ * Judges a change by the gravest difference that it makes (`protocol/outcome.ts` has the ranks). The headline has the
+ * verdict, and the second line its reason and its catch.
  */
-import { plural, t } from '@lingui/core/macro';
-import {
-  type Difference,
-  differencesOf,
-  isMoreFrequent,
-  isTime,
-  withdrawnIn,
-} from '../../../diagnosis/what-if/differences.ts';
+import { t } from '@lingui/core/macro';
+import { interruptionText } from '../../../diagnosis/what-if/caveats.ts';
+import { type Difference, differencesOf, isMoreFrequent, withdrawnIn } from '../../../diagnosis/what-if/differences.ts';
 import { shortList } from '../../../diagnosis/words/wording.ts';
-import { isPaused, type Measure } from '../../../protocol/outcome.ts';
+import { HARMS, isGrave } from '../../../protocol/outcome.ts';
 import type { Answer, Run, Variant } from '../../../protocol/what-if.ts';
-import {
-  chartedMeasures,
-  differenceText,
-  endingText,
-  isOnlyPaused,
-  luckText,
-  neverText,
-  nodesIn,
-} from './answer-words.ts';
-
-/** The gravest first. */
-const BY_WEIGHT: readonly Measure[] = [
-  'falseAlarms',
-  'lostData',
-  'leaderless',
-  'recovered',
-  'failedRequests',
-  'noticed',
-];
+import { chartedMeasures, luckText, nodesIn, roughly } from './answer-words.ts';
+import { type Contrast, isUsual, medianOf } from './contrast.ts';
+import { graveContrasts } from './grave-contrasts.ts';
+import { isCutOff, lesserContrasts } from './lesser-contrasts.ts';
+import { calledInVain } from './reasons.ts';
 
 export interface Verdict {
+  /** `open`: the runs do not settle it. `luck`: the question has no change. */
+  is: 'better' | 'worse' | 'trade-off' | 'same' | 'open' | 'luck';
   headline: string;
-  /** What else has changed, and why some runs never recovered. */
+  /** The sentences of the second line. */
   rest: string[];
+  /** Everything that differs, and the grave harms that do not. The one of the headline comes first. */
+  contrasts: Contrast[];
   differences: Difference[];
+  /** The change, or making it, would add a grave harm. */
+  isHarmful: boolean;
   /** The services of which the headline says that the fault has missed them. */
   missed: string[];
-  /** The services of which it says that the change has shut them down, or taken their ports. */
-  withdrawn: string[];
-  /** The outcome has another cause than what the setting is for, so the setting's description would mislead. */
-  isSideEffect: boolean;
+  /** The services whose fate it tells, so that no caveat has to. */
+  told: string[];
 }
 
-export function verdictOf(answer: Answer): Verdict {
-  const [unchanged, changed] = answer.variants as [Variant, Variant?];
-  if (!changed) {
-    const headline = luckText(answer);
-    const rest = endingText(unchanged, false).filter((text) => text !== headline);
-    return { headline, rest, differences: [], missed: [], withdrawn: [], isSideEffect: false };
-  }
-  const differences = weighed(answer, unchanged, changed);
-  const withdrawal = withdrawalOf(changed);
-  // No other figure means much then.
-  if (withdrawal) return { ...withdrawal, differences, missed: [], isSideEffect: true };
-  const [main] = differences;
-  const sentence = (difference: Difference | undefined): string[] =>
-    difference ? [differenceText(difference, unchanged, changed)] : [];
-  const counts = differences.filter(({ measure }) => !isTime(measure)).flatMap(sentence);
-  const isRefused = isMoreFrequent(unchanged, changed, ({ error }) => error !== undefined);
-  const isSideEffect = isRefused || changed.broken.length > 0;
-  const verdict = ([headline, ...rest]: string[], more?: Partial<Verdict>): Verdict => ({
-    headline: headline!,
-    rest: [...new Set([...rest, ...endingText(changed, main !== undefined), ...causes(unchanged, changed)])].filter(
-      (text) => text !== headline,
-    ),
-    differences,
-    missed: [],
-    withdrawn: [],
-    isSideEffect,
-    ...more,
-  });
+/** What is known of a setting apart from the runs. */
+export interface Background {
+  /** What it does. That stands in for a reason which the runs do not show. */
+  about?: string | undefined;
+  /** A price that this action does not reveal. It continues a sentence. */
+  catch?: string | undefined;
+}
 
-  const harm = graveHarm(unchanged, changed, differences, isRefused);
-  // What ends badly may well end sooner, which is no gain.
-  if (harm) return verdict([harm, ...counts]);
-  const contrary = differences.find(({ isLess, measure }) => isLess !== main?.isLess && measure !== 'noticed');
-  const changes = [...keptTasks(unchanged, changed), ...sentence(main), ...sentence(contrary), ...counts];
+type Judgement = Pick<Verdict, 'is' | 'headline' | 'rest'> & Partial<Verdict>;
+
+export function verdictOf(answer: Answer, background: Background = {}): Verdict {
+  const [unchanged, changed] = answer.variants as [Variant, Variant?];
+  const none = { differences: [], isHarmful: false, missed: [], told: [] };
+  if (!changed) return { ...none, ...luck(answer, unchanged, background) };
+  const { charted } = chartedMeasures(answer);
+  const differences = differencesOf(unchanged, changed).filter(({ measure }) => charted.includes(measure));
+  const contrasts = [...graveContrasts(unchanged, changed), ...lesserContrasts(unchanged, changed, differences)];
+  const isHarmful =
+    changed.losses.length > 0 || contrasts.some(({ is, harm, size }) => is === 'worse' && isGrave(harm) && size > 0);
+  const weighed = weigh(contrasts, unchanged, changed, background);
+  const judgement =
+    selfInflicted(unchanged, changed) ??
+    (weighed.is === 'worse' ? null : (unfinished(unchanged, changed) ?? evaded(unchanged, changed, weighed))) ??
+    weighed;
+  return {
+    ...none,
+    contrasts,
+    differences,
+    isHarmful,
+    ...judgement,
+    rest: [...new Set(judgement.rest.filter(Boolean))],
+  };
+}
+
+const better = (claim: string): string => t`Better: ${claim}`;
+const worse = (claim: string): string => t`Worse: ${claim}`;
+const same = (claim: string): string => t`The same either way: ${claim}`;
+
+function luck(answer: Answer, variant: Variant, { about = '' }: Background): Judgement & Pick<Verdict, 'contrasts'> {
+  const contrasts = graveContrasts(variant, variant);
+  const [gravest] = contrasts;
+  const claim = gravest?.claim ?? '';
+  const rest = gravest ? [t`The gravest harm: ${claim}`, gravest.reason] : [about];
+  return { is: 'luck', headline: luckText(answer), rest: rest.filter(Boolean), contrasts };
+}
+
+/** The change has done harm before the action could. No other figure means much then. */
+function selfInflicted(unchanged: Variant, changed: Variant): Judgement | null {
+  const harmful = (claim: string, reason: string, told: string[] = []): Judgement => ({
+    is: 'worse',
+    headline: worse(claim),
+    rest: [reason],
+    isHarmful: true,
+    told,
+  });
+  const [shutDown, unpublished] = [withdrawnIn(changed, 'shutDown'), withdrawnIn(changed, 'unpublished')];
+  const services = shortList([shutDown, unpublished, changed.broken].find(({ length }) => length > 0) ?? []);
+  if (shutDown.length > 0)
+    return harmful(
+      t`the change would shut down ${services}.`,
+      t`A service that is removed, or has no tasks, serves nobody.`,
+      shutDown,
+    );
+  if (unpublished.length > 0)
+    return harmful(
+      t`the change would leave ${services} without a published port.`,
+      t`Clients cannot call a service without one.`,
+      unpublished,
+    );
+  if (services) {
+    const reason = graveContrasts(changed, changed).find(({ service }) =>
+      changed.broken.includes(service ?? ''),
+    )?.reason;
+    return harmful(t`the change itself would leave ${services} short of tasks.`, reason ?? '');
+  }
+  if (!isMoreFrequent(unchanged, changed, ({ error }) => error !== undefined)) return null;
+  return harmful(t`the action would fail.`, changed.runs.find(({ error }) => error)!.error!);
+}
+
+function unfinished(unchanged: Variant, { interrupted, runs }: Variant): Judgement | null {
+  if (interrupted !== undefined)
+    return {
+      is: 'open',
+      headline: t`No answer: the change did not run to its end.`,
+      rest: [interruptionText(interrupted)],
+    };
+  if (!isUsual(runs, isCutOff) || isUsual(unchanged.runs, ({ ending }) => ending === 'rest')) return null;
+  const time = roughly(medianOf(runs, ({ seconds }) => seconds));
+  return {
+    is: 'open',
+    headline: t`No answer: the swarm was still at work after ${time}.`,
+    rest: [t`The runs were cut off there, so it may recover later.`],
+  };
+}
+
+/** A change can look good only because it has moved the tasks, or the leader, out of the fault's way. */
+function evaded(unchanged: Variant, changed: Variant, { contrasts = [] }: Judgement): Judgement | null {
+  if (changed.timing !== 'before' || contrasts.some(({ is, harm }) => is === 'worse' && isGrave(harm))) return null;
   const isSpared = (isHit: (run: Run) => boolean): boolean =>
-    changed.timing === 'before' && isUsual(unchanged, isHit) && !isUsual(changed, isHit);
+    isUsual(unchanged.runs, isHit) && !isUsual(changed.runs, isHit);
   const hit = new Set(unchanged.runs.flatMap((run) => run.hit));
   const missed = [...hit].filter((service) => isSpared((run) => run.hit.includes(service)));
+  const advice = t`That helps only if you know which node will fail, as before maintenance.`;
   if (missed.length > 0) {
-    const services = missed.join(', ');
-    const lead = isUsual(changed, hasFailedRequests)
-      ? [
-          t`The fault would miss ${services}, but requests would fail all the same.`,
-          t`The change leaves no task in its way.`,
-        ]
-      : [t`The fault would miss ${services}: the change leaves no task in its way.`];
-    return verdict([...lead, ...changes], { missed, isSideEffect: true });
+    const services = shortList(missed);
+    const headline = t`No fair test: the change moves ${services} out of this fault's way.`;
+    return { is: 'open', headline, rest: [advice, calledInVain(changed.runs)], missed, told: missed };
   }
-  if (isSpared(({ hitsLeader }) => hitsLeader))
-    return verdict([t`The fault would miss the leader: the change has moved it.`, ...changes], { isSideEffect: true });
-  if (changes.length > 0) return verdict(changes);
-  const isHopeless = [unchanged, changed].every(({ runs }) => runs.every(isStuck));
-  return verdict([isHopeless ? t`No clear difference: the swarm recovers in neither case.` : t`No clear difference.`]);
+  if (!isSpared(({ hitsLeader }) => hitsLeader)) return null;
+  return {
+    is: 'open',
+    headline: t`No fair test: the change moves the leader out of this fault's way.`,
+    rest: [advice],
+  };
+}
+
+function weigh(all: readonly Contrast[], unchanged: Variant, changed: Variant, background: Background): Judgement {
+  // Of two equally grave differences, the harm comes first. One without a size comes after the others of its rank.
+  const order = ({ harm, size, is }: Contrast): number =>
+    4 * HARMS.indexOf(harm) + (isGrave(harm) ? 2 * Number(size === 0) + Number(harm === 'data' && is === 'better') : 0);
+  const differing = all.filter(({ is }) => is !== 'even').sort((a, b) => order(a) - order(b));
+  const shared = all.filter(({ is }) => is === 'even');
+  const [main, ...others] = differing;
+  if (!main) return noDifference(shared, [...unchanged.runs, ...changed.runs], background);
+  const contrasts = [...differing, ...shared];
+  const opposite = others.filter(({ is }) => is !== main.is);
+  const rival = opposite.find((other) => isRival(other, main));
+  const [{ claim }, contrary] = [main, (rival ?? opposite[0])?.claim];
+  const reason = [main, ...others].find((one) => one.is === main.is && one.reason)?.reason ?? background.about ?? '';
+  const remaining = shared[0]?.claim;
+  const either = remaining ? t`Either way, ${remaining}` : '';
+  const moved = changed.losses.filter(({ isMoved }) => isMoved).map(({ service }) => service);
+  const told = changed.losses.map(({ service }) => service);
+  if (rival) {
+    const [gain, price] = main.is === 'better' ? [main, rival] : [rival, main];
+    const [first, second] = [gain.claim, price.claim];
+    const rest = [t`The catch: ${second}`, price.reason || reason, either];
+    return { is: 'trade-off', headline: t`A trade-off: ${first}`, rest, contrasts };
+  }
+  if (main.is === 'worse') {
+    const rest = [reason, contrary ? t`That outweighs the gain: ${contrary}` : '', either];
+    return {
+      is: 'worse',
+      headline: worse(claim),
+      rest,
+      contrasts,
+      told,
+      ...(isGrave(main.harm) && { isHarmful: true }),
+    };
+  }
+  const services = shortList(moved);
+  const price = services
+    ? t`the new storage of ${services} starts empty, so copy the data first.`
+    : (contrary ?? background.catch);
+  const also =
+    !isGrave(main.harm) && others.find(({ is, measure }) => is === 'better' && measure === 'recovered')?.claim;
+  const rest = [reason, also ? t`Also, ${also}` : '', price ? t`The catch: ${price}` : '', either];
+  return { is: 'better', headline: better(claim), rest, contrasts, told: moved };
+}
+
+/** Says whether a difference in the other direction weighs enough to make a trade-off. */
+function isRival(other: Contrast, main: Contrast): boolean {
+  if (other.size === 0) return false;
+  if (!isGrave(main.harm)) return other.size > main.size;
+  if (!isGrave(other.harm)) return false;
+  // It is no gain that a database runs, or answers, with the wrong data.
+  const isHollow = main.harm === 'data' && main.is === 'worse' && other.harm === 'never';
+  return !isHollow || other.measure === 'leaderless' || (other.service ?? main.service) !== main.service;
+}
+
+function noDifference(shared: Contrast[], runs: readonly Run[], { catch: price }: Background): Judgement {
+  const [gravest] = shared;
+  const rest = gravest
+    ? [t`The change does not prevent that.`, gravest.reason]
+    : [t`For this action, the change makes no difference that luck could not explain.`];
+  const headline = same(gravest?.claim ?? recoveryText(runs));
+  return { is: 'same', headline, rest: [...rest, price ? t`The catch: ${price}` : ''], contrasts: shared };
+}
+
+/** Says how runs without a grave harm end. It continues a sentence. */
+export function recoveryText(runs: readonly Run[]): string {
+  const seconds = medianOf(runs, ({ figures }) => figures.recovered ?? figures.leaderless ?? 0);
+  const [time, services] = [roughly(seconds), shortList(nodesIn(runs, ({ disturbed }) => disturbed))];
+  if (seconds === 0) return t`no task would be missing.`;
+  if (!services) return t`a leader would be elected after about ${time}.`;
+  return isUsual(runs, ({ update }) => update !== undefined)
+    ? t`the update of ${services} would end after about ${time}.`
+    : t`all tasks of ${services} would run after about ${time}.`;
 }
 
 /** Headlines that the same question could have had, and has not. They are the wrong answers of a kept lesson. */
 export function otherOutcomesOf(answer: Answer): string[] {
   const [unchanged, changed] = answer.variants as [Variant, Variant?];
   if (!changed) return [];
-  const { headline, rest } = verdictOf(answer);
-  const exchanged = [
-    { ...unchanged, runs: changed.runs },
-    { ...changed, runs: unchanged.runs, broken: [] },
-  ];
-  const isEven = [t`No clear difference.`, t`No clear difference: the swarm recovers in neither case.`].includes(
-    headline,
-  );
-  const others = isEven
-    ? [t`The swarm would recover clearly sooner.`, t`The swarm would recover clearly later.`]
-    : [verdictOf({ ...answer, variants: exchanged }).headline, t`No clear difference.`];
-  return [...new Set(others)].filter((other) => other !== headline && !rest.includes(other));
-}
-
-const isUsual = ({ runs }: Variant, happens: (run: Run) => boolean): boolean =>
-  2 * runs.filter(happens).length > runs.length;
-
-const isStuck = (run: Run): boolean => run.figures.recovered === null && !isOnlyPaused(run);
-
-const hasFailedRequests = ({ figures }: Run): boolean => 'failedRequests' in figures && figures.failedRequests !== 0;
-
-function withdrawalOf(changed: Variant): Pick<Verdict, 'headline' | 'rest' | 'withdrawn'> | null {
-  const shutDown = withdrawnIn(changed, 'shutDown');
-  const withdrawn = shutDown.length > 0 ? shutDown : withdrawnIn(changed, 'unpublished');
-  if (withdrawn.length === 0) return null;
-  const services = shortList(withdrawn);
-  const [headline, reason] =
-    shutDown.length > 0
-      ? [t`The change would shut down ${services}.`, t`A service that is removed, or has no tasks, serves nobody.`]
-      : [
-          t`The change would leave ${services} without a published port.`,
-          t`Clients cannot call a service without one.`,
-        ];
-  return { headline, rest: [reason], withdrawn };
-}
-
-/** A paused update never ends, with or without its tasks, so no measure shows this gain. */
-function keptTasks(unchanged: Variant, changed: Variant): string[] {
-  if (!isMoreFrequent(changed, unchanged, isStuck) || !changed.runs.every(isOnlyPaused)) return [];
-  return [changed.runs.some(({ wasShort }) => wasShort) ? t`All tasks would run again.` : t`No task would be missing.`];
-}
-
-/** Lists the differences, the weightiest first. */
-function weighed(answer: Answer, unchanged: Variant, changed: Variant): Difference[] {
-  const { charted } = chartedMeasures(answer);
-  const isAbsolute = ({ measure, before, after }: Difference): number =>
-    Number(!Number.isFinite(before + after) && (measure === 'leaderless' || measure === 'recovered'));
-  // A quicker update is no gain in itself, but one that drops no request is.
-  const isUpdate = changed.runs.some(({ update }) => update);
-  // Beside a real failure, a false alarm is the price, and not the answer.
-  const hasFailure = changed.runs.some(({ failedNodes }) => failedNodes.length > 0);
-  const weight = ({ measure }: Difference): number => {
-    if (isUpdate && measure === 'failedRequests') return BY_WEIGHT.indexOf('recovered') - 0.5;
-    return hasFailure && measure === 'falseAlarms' ? BY_WEIGHT.indexOf('recovered') + 0.5 : BY_WEIGHT.indexOf(measure);
-  };
-  return differencesOf(unchanged, changed)
-    .filter(({ measure }) => charted.includes(measure))
-    .sort((a, b) => isAbsolute(b) - isAbsolute(a) || weight(a) - weight(b));
-}
-
-/** Words the gravest way in which the change is worse. No gain makes up for one of these. */
-function graveHarm(unchanged: Variant, changed: Variant, differences: Difference[], isRefused: boolean): string | null {
-  const isMore = (happens: (run: Run) => boolean): boolean => isMoreFrequent(unchanged, changed, happens);
-  const endless = (measure: Measure): string | null => {
-    const isEndless = ({ figures }: Run): boolean => figures[measure] === null;
-    if (!isMore(isEndless)) return null;
-    const [count, total] = [changed.runs.filter(isEndless).length, changed.runs.length];
-    if (count === total) return neverText(measure);
-    return measure === 'failedRequests'
-      ? t`Requests would fail without end in ${count} of ${total} runs.`
-      : t`The swarm would not recover in ${count} of ${total} runs.`;
-  };
-  const loss = differences.find(({ measure, isLess }) => measure === 'lostData' && !isLess);
-  const hasUpdateFailed = isMore(({ update }) => update !== undefined && /paused|rollback/.test(update));
-  const services = changed.broken.join(', ');
-  const harms = [
-    endless('leaderless'),
-    loss && differenceText(loss, unchanged, changed),
-    isMore(({ update }) => isPaused(update)) && t`The update would fail and be paused.`,
-    endless('recovered'),
-    isMore(isStuck) && isMore(({ short }) => short.length > 0) && t`Tasks would stay missing.`,
-    services && t`The change itself would leave ${services} short of tasks.`,
-    isRefused && t`The action would fail.`,
-    hasUpdateFailed && t`The update would fail and be rolled back.`,
-    endless('failedRequests'),
-    // A loss in the first place says more, such as the number of failed requests.
-    differences[0]?.isLess !== false && isMore(({ wasShort }) => wasShort) && t`Tasks would be missing for a while.`,
-  ];
-  return harms.find(Boolean) || null;
-}
-
-/** Explains the figures that would otherwise surprise. Each sentence holds for every run that it speaks of. */
-function causes(unchanged: Variant, { runs }: Variant): string[] {
-  const nodes = nodesIn(runs, ({ failedNodes }) => failedNodes).join(', ');
-  const failing = runs.filter(hasFailedRequests);
-  const isCalledInVain = ({ hit, figures, failedNodes, requestsLostAt }: Run): boolean =>
-    hit.length === 0 &&
-    figures.failedRequests !== null &&
-    typeof figures.noticed === 'number' &&
-    requestsLostAt.length > 0 &&
-    requestsLostAt.every((host) => failedNodes.includes(host));
-  const count = runs.filter(({ figures, failedNodes }) => failedNodes.length > 0 && !('noticed' in figures)).length;
-  const total = runs.length;
-  const isElection = runs.some(({ figures }) => !('recovered' in figures));
-  return [
-    ...otherNodesDown(unchanged.runs, runs),
-    ...(failing.length > 0 && failing.every(isCalledInVain) ? [calledInVain(failing)] : []),
-    ...(count > 0 && !isElection ? [t`In ${count} of ${total} runs, ${nodes} is back before it is marked Down.`] : []),
-  ];
-}
-
-function calledInVain(runs: readonly Run[]): string {
-  const called = nodesIn(runs, ({ requestsLostAt }) => requestsLostAt);
-  const [count, nodes] = [called.length, shortList(called)];
-  return plural(count, {
-    one: `The clients keep calling ${nodes} until it is marked Down, and those requests fail.`,
-    other: `The clients keep calling ${nodes} until they are marked Down, and those requests fail.`,
-  });
-}
-
-/** Names the nodes that are marked Down in every run, unless they are the same as without the change. */
-function otherNodesDown(usual: readonly Run[], runs: readonly Run[]): string[] {
-  const [before, down] = [usual, runs].map((own) => nodesIn(own, ({ markedDown }) => markedDown)) as [
-    string[],
-    string[],
-  ];
-  const count = down.length;
-  if (count === 0 || down.join() === before.join() || runs.some(({ markedDown }) => markedDown.length < count))
-    return [];
-  const nodes = shortList(down);
-  return [plural(count, { one: `${nodes} would be marked Down.`, other: `${nodes} would be marked Down.` })];
+  const { is, headline } = verdictOf(answer);
+  const headlineOf = (usual: Run[], runs: Run[]): string =>
+    verdictOf({
+      ...answer,
+      variants: [
+        { ...unchanged, runs: usual },
+        { ...unchanged, timing: 'instead', runs },
+      ],
+    }).headline;
+  const seconds = medianOf(unchanged.runs, ({ figures }) => figures.recovered ?? 0);
+  const shift = roughly(seconds / 2);
+  const shifted =
+    seconds > 0
+      ? [t`the swarm would recover about ${shift} sooner.`, t`the swarm would recover about ${shift} later.`]
+      : [t`the swarm would recover sooner.`, t`the swarm would recover later.`];
+  const others =
+    is === 'same'
+      ? [better(shifted[0]!), worse(shifted[1]!)]
+      : [headlineOf(changed.runs, unchanged.runs), headlineOf(unchanged.runs, unchanged.runs)];
+  return [...new Set(others)].filter((other) => other !== headline);
 }
