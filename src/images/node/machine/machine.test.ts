@@ -54,7 +54,7 @@ describe('a machine', () => {
 
   it.each(['for (;;) try { for (;;); } catch {}', '/(a+)+b/.test("a".repeat(50))'])(
     'stops %s',
-    { tags: 'slow' },
+    { tags: ['long'] },
     (source) => expect(run(source)).toBe('endless'),
   );
 
