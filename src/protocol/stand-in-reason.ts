@@ -4,7 +4,7 @@ export type StandInReason =
   | { readonly is: 'language' }
   /** It uses an installed package that is not simulated. */
   | { readonly is: 'package'; readonly name: string }
-  /** It starts with more than `node FILE`, such as `nodemon app.js`. */
+  /** It starts with more than `node FILE`, such as `pm2-runtime app.js`. */
   | { readonly is: 'command'; readonly command: string }
   /** Its file is missing, but may come from a build step that was left out, or from a host's folder. */
   | { readonly is: 'missing-file'; readonly file: string };

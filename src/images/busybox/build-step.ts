@@ -12,7 +12,8 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { BuildKnowledge } from '../catalogue/build-knowledge.ts';
 import { refusalOf } from '../catalogue/find-program.ts';
 import { baseName } from '../catalogue/image-tools.ts';
-import { installPackages } from '../node/packages.ts';
+import { npmFailure } from '../node/npm-failures.ts';
+import { installationOf, installPackages } from '../node/packages.ts';
 import { derived } from '../servers/derived-context.ts';
 import { notingPermissions } from '../servers/permission-note.ts';
 import { tryStep } from './script-runner.ts';
@@ -41,10 +42,14 @@ interface Effects {
   hasChangedFiles: boolean;
   /** The value of `isGuess` before the shell looked for the program, which reads system directories. */
   wasGuess: boolean;
+  /** Its result can steer the script, so its failure need not end the step. */
+  steers: boolean;
+  /** The simulated npm has carried it out. */
+  isNpm: boolean;
 }
 
 const noEffects = (): Effects => ({
-  ...{ words: [], output: [] },
+  ...{ words: [], output: [], steers: false, isNpm: false },
   ...{ isGuess: false, isSkipped: false, hasChangedFiles: false, wasGuess: false },
 });
 
@@ -75,7 +80,7 @@ class BuildStep {
 
   constructor(outer: ProgramContext, argv: readonly string[], knowledge: BuildKnowledge) {
     this.knowledge = knowledge;
-    this.context = this.observed(outer);
+    this.context = this.observed(outer, argv);
     this.state = initialState(this.context, argv);
     this.shellName = `${this.state.direct ? 'sh' : argv[0]}: ${isDash(this.state) ? '1: ' : ''}`;
   }
@@ -104,9 +109,9 @@ class BuildStep {
         .flatMap(variablesIn)
         .find((name) => !this.knowsVariable(name));
     const steers = instruction !== undefined && canSteer(state, frame, instruction);
-    this.effects = noEffects();
+    this.effects = { ...noEffects(), steers };
     const goesOn = tryStep(context, state) !== 'wait';
-    const { words, output, isGuess, isSkipped, hasChangedFiles } = this.effects;
+    const { words, output, isGuess, isSkipped, hasChangedFiles, isNpm } = this.effects;
     if (!isGuess && !isSkipped && unknown === undefined) {
       if (!this.isUnsure) this.output.push(...output);
       return goesOn;
@@ -117,7 +122,7 @@ class BuildStep {
     const hasFailed = state.status !== 0;
     const mayDiffer = isSkipped || hasFailed || hasChangedFiles || unknown !== undefined;
     if (isSteering || (mayDiffer && !ONLY_REFRESHES.test(words.join(' ')))) this.knowledge.forget(words);
-    if (isSteering || isSkipped || hasFailed || output.length > 0)
+    if (isSteering || (!isNpm && (isSkipped || hasFailed || output.length > 0)))
       this.assumed.add(unknown === undefined ? baseName(path) || 'a pattern or redirection' : `$${unknown}`);
     this.isUnsure ||= isSteering;
     if (hasFailed && !isSteering) this.assumeSuccess(words);
@@ -142,8 +147,10 @@ class BuildStep {
   }
 
   /** Returns a context that records the effects of each instruction. */
-  private observed(outer: ProgramContext): ProgramContext {
+  private observed(outer: ProgramContext, argv: readonly string[]): ProgramContext {
     const { knowledge } = this;
+    const steps = (outer.image?.history ?? []).map(({ createdBy }) => createdBy);
+    const commands = [argv.join(' '), ...steps.filter((step) => !step.includes('#(nop)'))];
     const knows = (path: string): boolean => knowledge.knowsFile(outer.files.realPath(path));
     const write: ProgramContext['write'] = (stream, text) => {
       if (stream === 'stderr' && text.startsWith('swarmscope: ')) this.effects.isSkipped = true;
@@ -169,8 +176,18 @@ class BuildStep {
         start: ({ words, env }) => {
           this.effects.isSkipped = true;
           if (outer.earlier.includes('standInCode')) return 'skipped';
-          const error = installPackages({ files: outer.files, config: { env, mounts: [] } }, words);
-          if (error !== null && !this.isUnsure) {
+          const error =
+            npmFailure(
+              outer.files,
+              words,
+              (path) => knowledge.knowsProjectFile(outer.files.realPath(path)),
+              commands,
+            ) ?? installPackages({ files: outer.files, config: { env, mounts: [] } }, words);
+          const named = installationOf(words)?.named;
+          const hasPackages = named !== undefined && (named.length > 0 || outer.files.stat('package.json') !== null);
+          const fails = error !== null && !this.isUnsure && !this.effects.steers;
+          this.effects.isNpm = fails || (error === null && hasPackages);
+          if (fails) {
             this.output.push({ stream: 'stderr', text: error });
             this.status = 1;
           }

@@ -32,6 +32,8 @@ const OWN_PATHS: Readonly<Record<string, string>> = {
 /** Instructions that download, extract or copy what the simulated image does not hold, or that it expands only roughly. */
 const INEXACT =
   /^(ADD .*(:\/\/|git@|\.(tar|t[gbx]z))|(ADD|COPY) .*(--(?!ch(own|mod))|[$*?[])|(WORKDIR|VOLUME) .*\$|ONBUILD)/;
+/** A `COPY` from the context whose patterns are only in the names of files, as in `package*.json`. */
+const COPIES_FILES = /^COPY( +([\w./]*\*[\w.-]*\.json\*?|\w[\w./-]*|[./][\w./-]*))+ *$/;
 
 const MANAGERS: Readonly<Record<string, readonly ImageBase[]>> = {
   apk: ['alpine'],
@@ -63,6 +65,7 @@ export class BuildKnowledge {
   /** The words of the commands that were not simulated. */
   private readonly mentioned: Set<string>;
   private readonly knowsDirectory: boolean;
+  private readonly hasOnlyFilePatterns: boolean;
 
   constructor(image: Image) {
     const { history = [], origin } = image;
@@ -82,6 +85,8 @@ export class BuildKnowledge {
     const hasKnownStart = isScratch || (history.at(-1)?.createdBy.startsWith('ADD rootfs') ?? true);
     const isListed = isScratch || (this.base !== null && isOfficial(image) && !OLD_RELEASE.test(origin ?? ''));
     this.isComplete = hasKnownStart && isListed && unknown.length === 0;
+    this.hasOnlyFilePatterns =
+      hasKnownStart && isListed && unknown.every((step) => COPIES_FILES.test(instructionOf(step) ?? ''));
     const firstUse = this.instructions.find((text) => /^(WORKDIR|COPY|ADD) /.test(text));
     this.knowsDirectory = !HAS_OWN_DIRECTORY.test(this.repository) || firstUse?.startsWith('WORKDIR /') === true;
   }
@@ -104,6 +109,11 @@ export class BuildKnowledge {
       (text) => /^(WORKDIR|VOLUME) /.test(text) && text.split(/[\s/"]/).includes(baseName(path)),
     );
     return !SYSTEM_PATH.test(path) && !(own && path.startsWith(own)) && (isDeclared || !mayBeMade);
+  }
+
+  /** Like `knowsFile`, for a project's file that only `COPY` can have brought. */
+  knowsProjectFile(path: string): boolean {
+    return this.knowsFile(path) || (this.hasOnlyFilePatterns && this.knowsDirectory && !this.hasForgotten);
   }
 
   /** Returns why a real build cannot start this program, or null if it may. */

@@ -226,7 +226,7 @@ function exitCodeOf(context: ProgramContext, run: Run, outcome: Outcome): number
     note(
       context,
       run,
-      'this program has computed for too long without a pause. The simulator takes that for an endless loop, so it hangs from now on.',
+      'this program has computed for too long without a pause. The simulator takes that for an endless loop, so it hangs from now on. Your code may be right: real Node.js is much faster and has no such limit.',
     );
   if (outcome.kind !== 'out-of-memory') return null;
   note(

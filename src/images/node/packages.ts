@@ -1,5 +1,5 @@
 /**
- * Which packages a container has installed. Simplified: `npm install` downloads nothing, needs no lock file, and leaves
+ * Which packages a container has installed. Simplified: `npm install` downloads nothing, reads no lock file, and leaves
  * only a `package.json` for each package. Its version is the range that was asked for.
  */
 import { type ContainerFiles, parentOf } from '../../engine/runtime/container-files.ts';
@@ -38,8 +38,8 @@ export function textsOf(value: unknown): Ranges {
   return Object.fromEntries(entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
 }
 
-/** Carries out a command if it installs local packages. Returns the error with which a real one would fail. */
-export function installPackages({ files, config }: Omit<Place, 'image'>, words: readonly string[]): string | null {
+/** Returns the options and packages of a command that installs local packages, or null for any other. */
+export function installationOf(words: readonly string[]): { args: string[]; named: string[] } | null {
   const [tool = '', ...args] = words
     .join('\0')
     .replace(/\0(--prefix|--omit|--only|--cwd)\0/g, '\0$1=')
@@ -50,6 +50,14 @@ export function installPackages({ files, config }: Omit<Place, 'image'>, words: 
     args.some((word) => /^(-g|--global|-v|--version)$/.test(word))
   )
     return null;
+  return { args, named };
+}
+
+/** Carries out a command if it installs local packages. Returns the error with which a real one would fail. */
+export function installPackages({ files, config }: Omit<Place, 'image'>, words: readonly string[]): string | null {
+  const installation = installationOf(words);
+  if (!installation) return null;
+  const { args, named } = installation;
   const folder = files.resolve(args.find((word) => /^--(prefix|cwd)=/.test(word))?.split('=')[1] ?? '.');
   const manifest = manifestIn(files, folder);
   if (manifest === null)

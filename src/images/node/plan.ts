@@ -63,6 +63,13 @@ function stepsOf(place: Place, argv: readonly string[], env: string[], depth: nu
   if (depth > 0 && (name === 'cross-env' || /^\w+=/.test(path)))
     return stepsOf(place, args, name === 'cross-env' ? env : [...env, path], depth);
   if (depth > 0 && name === 'echo') return [{ prints: `${args.join(' ')}\n` }];
+  if (name === 'nodemon') {
+    const isInstalled = hasNodemon(place);
+    const isCertain = depth > 0 && place.image?.history && !mayExist(place, '/') && !mountsProject(place);
+    if (!isInstalled) return isCertain ? [{ fails: 'sh: nodemon: not found\n', code: 127 }] : unknown;
+    // Simplified: nodemon watches no files, and ends with its program.
+    return /^[^-]/.test(args[0] ?? '') ? stepsOf(place, ['node', ...args], env, depth) : unknown;
+  }
   const script = NPM_SCRIPT.exec([name, ...args.filter((word) => !word.startsWith('-'))].join(' '));
   if (script && depth < MOST_NESTED_SCRIPTS) {
     const passed = args.includes('--') ? args.slice(args.indexOf('--') + 1) : [];
@@ -74,6 +81,16 @@ function stepsOf(place: Place, argv: readonly string[], env: string[], depth: nu
   const command = nodeCommandOf(isSource ? argv : args, (file) => place.files.resolve(file));
   return command ? (obstacleTo(place, command) ?? [{ ...command, env }]) : unknown;
 }
+
+const hasNodemon = (place: Place): boolean =>
+  installedVersion(place, 'nodemon', '.') !== null ||
+  Boolean(
+    place.image?.history?.some(({ createdBy }) => !createdBy.includes('#(nop)') && /\bnodemon\b/.test(createdBy)),
+  );
+
+/** A real host's folder may hold packages that were not brought along. */
+const mountsProject = ({ config, files }: Place): boolean =>
+  config.mounts.some(({ target }) => `${files.resolve('node_modules')}/`.startsWith(`${target}/`));
 
 function scriptSteps(
   place: Place,

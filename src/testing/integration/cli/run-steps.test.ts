@@ -5,7 +5,8 @@ import { type CommandResult, swarmOf } from '../../fixtures/cli-user.ts';
 
 const user = swarmOf(1, 0);
 const FILES = {
-  'package.json': '{}\n',
+  'package.json': '{"scripts": {"build": "vite build"}}\n',
+  'package-lock.json': '{}\n',
   'requirements.txt': 'flask\n',
   'index.php': 'hi\n',
   'go.mod': 'module shop\n',
