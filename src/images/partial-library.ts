@@ -12,6 +12,7 @@ import { findProgram } from './catalogue/find-program.ts';
 import { filesOfImage } from './catalogue/image-files.ts';
 import { memoryNeedOf } from './catalogue/memory-need.ts';
 import { knownRepositories, metadataOf } from './catalogue/metadata.ts';
+import { mayBePublic } from './catalogue/official-names.ts';
 import { platformsOf } from './catalogue/platforms.ts';
 import { contentOf, isPublished } from './catalogue/published.ts';
 import { finishesOn, followsExpose, keepAliveOf, routesOf, runsRegistry, upstreamsOf } from './connections.ts';
@@ -31,6 +32,7 @@ export const imageLibrary: ImageLibrary = {
   isWellKnown: (repository) => metadataOf(repository) !== undefined,
   isUsersOwn,
   isPublished,
+  mayBePublic,
   contentOf,
   platformsOf,
   filesOf: filesOfImage,

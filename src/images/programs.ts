@@ -10,7 +10,7 @@ import type { Program } from '../engine/runtime/program.ts';
 import { runcFailed } from '../engine/runtime/validate-config.ts';
 import { busyboxHttpd, isBusyboxHttpd } from './busybox/httpd.ts';
 import { isWaitForIt } from './busybox/wait-for-it.ts';
-import { type FoundProgram, findProgram, refusalOf } from './catalogue/find-program.ts';
+import { CRLF_NOTE, type FoundProgram, findProgram, refusalOf } from './catalogue/find-program.ts';
 import { baseName, imageLacks, mayContain } from './catalogue/image-tools.ts';
 import { isPlainServer, metadataOfImage, originOf, programOfExecutable } from './catalogue/metadata.ts';
 import { isBlog, isHitCounter } from './examples/recognition.ts';
@@ -78,6 +78,13 @@ export function programFor(
     const { text, status } = refusalOf(word, found);
     return { program: mainShell(), argv, refusal: { text: runcFailed(text), status } };
   }
+  // Simplified: the container does not start, where a real one exits at once.
+  if (found?.kind === 'file' && found.hasCrlf)
+    return {
+      program: mainShell(),
+      argv,
+      refusal: { text: `exec ${word}: no such file or directory (${CRLF_NOTE})`, status: 127 },
+    };
   if (isBusyboxHttpd(image, argv)) return { program: mainShell(), argv };
   const proxy = proxyFor(image, argv);
   if (proxy) return { program: programNamed(proxy.name), argv: proxy.argv };

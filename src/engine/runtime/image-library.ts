@@ -53,6 +53,8 @@ export interface ImageLibrary {
   isUsersOwn(repository: string): boolean;
   /** Returns true if a public registry has this repository and tag. */
   isPublished(reference: Pick<ImageReference, 'repository' | 'tag'>): boolean;
+  /** Returns false for a name that a real registry cannot have. */
+  mayBePublic(repository: string): boolean;
   contentOf(reference: ImageReference): ImageContent;
   platformsOf(reference: ImageReference): PublishedPlatforms;
   /** Returns file contents by path. Files copied in by a build are in the image's own `files` instead. */

@@ -74,6 +74,8 @@ export interface Registry {
   inContainers: Record<string, boolean>;
   /** Names that were tagged locally on some machine. Other machines cannot pull them until they are pushed. */
   own: Record<string, true>;
+  /** A build has begun on some machine. See `isUnbuilt`. */
+  hasBuilds?: true;
   /** The only images outside the catalogue that are published. A name without a tag has all tags. Absent: any. */
   standIns?: readonly string[];
   /** Tasks that failed in the swarm that this one is a copy of, with the behaviour labels that make them fail here. */
@@ -108,9 +110,18 @@ export function findInRegistry(library: ImageLibrary, registry: Registry, refere
   const pushed = latestPush(registry, reference);
   if (pushed) return asPulled(pushed, reference);
   // A service that was pinned before the name became someone's own keeps its image.
-  const isOwn = Object.hasOwn(registry.own, name) && digest !== digestOf(reference);
+  const isOwn =
+    (Object.hasOwn(registry.own, name) || isUnbuilt(library, registry, repository)) && digest !== digestOf(reference);
   const isPublished = library.isPublished(reference) && isOffered(library, registry, repository, reference.tag);
   return isPublished && !isOwn && !CLUSTER_REGISTRY.test(repository) ? imageOf(library, reference) : null;
+}
+
+/**
+ * Returns true for a name that only the user's own build could provide. Simplified: until the first build, such a name is a
+ * stand-in for a private image.
+ */
+function isUnbuilt(library: ImageLibrary, { hasBuilds, standIns }: Registry, repository: string): boolean {
+  return hasBuilds === true && !standIns && !library.mayBePublic(repository);
 }
 
 /**
@@ -132,6 +143,7 @@ export function hasRepository(library: ImageLibrary, registry: Registry, reposit
   const { own, pushed } = registry;
   const isIn = (names: object): boolean => Object.keys(names).some((name) => name.startsWith(`${repository}:`));
   if (isIn(pushed) || CLUSTER_REGISTRY.test(repository)) return true;
+  if (isUnbuilt(library, registry, repository)) return false;
   return library.isPublished({ repository, tag: 'latest' }) && isOffered(library, registry, repository) && !isIn(own);
 }
 

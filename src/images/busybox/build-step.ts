@@ -12,7 +12,7 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { BuildKnowledge } from '../catalogue/build-knowledge.ts';
 import { refusalOf } from '../catalogue/find-program.ts';
 import { baseName } from '../catalogue/image-tools.ts';
-import { npmFailure } from '../node/npm-failures.ts';
+import { exitCodeOf, npmFailure } from '../node/npm-failures.ts';
 import { installationOf, installPackages } from '../node/packages.ts';
 import { derived } from '../servers/derived-context.ts';
 import { notingPermissions } from '../servers/permission-note.ts';
@@ -177,19 +177,15 @@ class BuildStep {
           this.effects.isSkipped = true;
           if (outer.earlier.includes('standInCode')) return 'skipped';
           const error =
-            npmFailure(
-              outer.files,
-              words,
-              (path) => knowledge.knowsProjectFile(outer.files.realPath(path)),
-              commands,
-            ) ?? installPackages({ files: outer.files, config: { env, mounts: [] } }, words);
+            npmFailure(outer, words, (path) => knowledge.knowsProjectFile(outer.files.realPath(path)), commands) ??
+            installPackages({ files: outer.files, config: { env, mounts: [] } }, words);
           const named = installationOf(words)?.named;
           const hasPackages = named !== undefined && (named.length > 0 || outer.files.stat('package.json') !== null);
           const fails = error !== null && !this.isUnsure && !this.effects.steers;
           this.effects.isNpm = fails || (error === null && hasPackages);
           if (fails) {
             this.output.push({ stream: 'stderr', text: error });
-            this.status = 1;
+            this.status = exitCodeOf(error);
           }
           return 'skipped';
         },

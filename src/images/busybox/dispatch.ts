@@ -3,7 +3,7 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { clientNamed } from '../../lib/clients/catalogue.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
-import { findProgram, type NoProgram } from '../catalogue/find-program.ts';
+import { CRLF_NOTE, findProgram, type NoProgram } from '../catalogue/find-program.ts';
 import { distributionOf } from '../catalogue/image-files.ts';
 import { baseName } from '../catalogue/image-tools.ts';
 import { bad, noteIgnored, type Output, skipped } from './command.ts';
@@ -36,6 +36,8 @@ export function dispatch(call: Call, state: ScriptState, path: string, starter?:
   if (isOwn && path === 'read') return readLine(call, state);
   const context = childContext(call.context, state);
   const found = isOwn ? null : findProgram(context, path);
+  if (found?.kind === 'file' && found.hasCrlf && !context.launcher?.build)
+    return give(context, state, bad(`sh: ${path}: not found\n${CRLF_NOTE}`, 127));
   const isAdmitted = context.launcher?.admits(path, found?.kind !== 'none') ?? true;
   if (found && !isAdmitted)
     return give(context, state, cannotRun(context, path, found.kind === 'none' ? found.why : 'absent', starter));

@@ -763,6 +763,8 @@ export const TAG_VARIANTS: readonly (readonly [string, RegExp, Partial<Catalogue
   ['joomla', /fpm/, { ...PHP_FPM, run: '/entrypoint.sh | php-fpm' }],
   ['matomo', /fpm/, { ...PHP_FPM, run: '/entrypoint.sh | php-fpm' }],
   ['nextcloud', /fpm/, { ...PHP_FPM, run: '/entrypoint.sh | php-fpm' }],
+  ['node', /alpine/, { size: 170 }],
+  ['node', /slim/, { size: 240 }],
   [
     'php',
     /apache/,

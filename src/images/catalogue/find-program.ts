@@ -30,7 +30,7 @@ export interface NoProgram {
 
 export type FoundProgram =
   /** A file that was copied, mounted or written into the container. */
-  | { readonly kind: 'file'; readonly path: string }
+  | { readonly kind: 'file'; readonly path: string; readonly hasCrlf?: boolean }
   /** The image has the program that is commonly known by this name, or may well have it. */
   | { readonly kind: 'tool'; readonly name: string; readonly isCertain: boolean }
   /** The image may have a file at this path, of which nothing is known. */
@@ -123,9 +123,21 @@ function findFile(place: ProgramPlace, word: string, paths: readonly string[]): 
     }
     // A file under a tool's name that is no script is taken to be a build of that tool.
     const isTool = !isPath && isWellKnown(word) && (isLenient || !node.text.startsWith('#!'));
-    return isTool ? { kind: 'tool', name: word, isCertain: true } : { kind: 'file', path };
+    return isTool
+      ? { kind: 'tool', name: word, isCertain: true }
+      : { kind: 'file', path, hasCrlf: hasCrlf(place, node.text) };
   }
   return null;
+}
+
+export const CRLF_NOTE = 'swarmscope: the script has Windows line endings (CRLF). Save it with LF, and build again.';
+const CONVERTS_LINES = /dos2unix|fromdos|\\(r|015|x0d)/i;
+
+/** Returns true for a copied script whose `#!` line ends in a carriage return, which no step may have removed. */
+function hasCrlf({ image, earlier }: ProgramPlace, text: string): boolean {
+  if (!/^#![^\n]*\r\n/.test(text) || earlier.includes('standInCode') || !image?.history) return false;
+  const isCopied = Object.values(image.files ?? {}).some((file) => file.text === text);
+  return isCopied && !image.history.some(({ createdBy }) => CONVERTS_LINES.test(createdBy));
 }
 
 /** Simplified: host files have no modes, so whatever may have come from a host is executable. */

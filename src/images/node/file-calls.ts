@@ -25,6 +25,7 @@ const resultOf = (result: WriteResult): FileResult<null> =>
 export function fileCalls(
   run: Run,
   access: <Value>(path: string, use: (files: ContainerFiles) => FileResult<Value>) => FileResult<Value>,
+  isDenied: (path: string) => boolean,
 ): FileCalls {
   const store = (bytes: number, write: () => WriteResult): FileResult<null> => {
     if (bytes > 0 && run.stored + bytes > MOST_STORED) return { error: 'ENOSPC' };
@@ -41,6 +42,7 @@ export function fileCalls(
       }),
     writeFile: (path, text, append) =>
       access(path, (files) => {
+        if (isDenied(path) && files.isFolder(`${path}/..`)) return { error: 'EACCES' };
         const before = files.stat(path)?.text?.length;
         const growth = text.length + (before === undefined ? ENTRY_BYTES : append ? 0 : -before);
         return store(growth, () => files.write(path, text, append));
@@ -71,11 +73,15 @@ export function fileCalls(
       }),
     makeFolder: (path, recursive) =>
       access(path, (files) =>
-        store(files.stat(path) ? 0 : ENTRY_BYTES * path.split('/').length, () => files.makeFolder(path, recursive)),
+        isDenied(path) && !files.stat(path)
+          ? { error: 'EACCES' }
+          : store(files.stat(path) ? 0 : ENTRY_BYTES * path.split('/').length, () => files.makeFolder(path, recursive)),
       ),
     remove: (path, recursive) =>
       access(path, (files) =>
-        store(-ENTRY_BYTES - (files.stat(path)?.text?.length ?? 0), () => files.remove(path, recursive)),
+        isDenied(path) && files.stat(path)
+          ? { error: 'EACCES' }
+          : store(-ENTRY_BYTES - (files.stat(path)?.text?.length ?? 0), () => files.remove(path, recursive)),
       ),
   };
 }

@@ -1,7 +1,8 @@
-/** The commands of npm that certainly fail in a build, for want of a lock file or a script. */
-import type { ContainerFiles } from '../../engine/runtime/container-files.ts';
+/** The commands of npm that certainly fail in a build, for want of a lock file, a script or a permission. */
+import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { baseName } from '../catalogue/image-tools.ts';
-import { manifestIn, textsOf } from './packages.ts';
+import { installationOf, manifestIn, textsOf } from './packages.ts';
+import { GRANTS_ACCESS, isRootOnly } from './root-folder.ts';
 
 const LOCK_FILES = ['package-lock.json', 'npm-shrinkwrap.json'];
 /** npm has a default for these. */
@@ -12,19 +13,28 @@ npm error The \`npm ci\` command can only install with an existing package-lock.
 swarmscope: copy your lock file into the image before this step, or use \`npm install\`, which needs none.
 `;
 
+/** npm exits with the negative number of a system error. */
+export const exitCodeOf = (error: string): number => (error.startsWith('npm error code EACCES') ? 243 : 1);
+
 /** Returns npm's error, or null. `knows` says whether the build is certain of a path. `commands` are those of its steps. */
 export function npmFailure(
-  files: ContainerFiles,
-  [tool = '', verb, ...args]: readonly string[],
+  context: ProgramContext,
+  words: readonly string[],
   knows: (path: string) => boolean,
   commands: readonly string[],
 ): string | null {
+  const { files } = context;
+  const [tool = '', verb, ...args] = words;
   const manifest = baseName(tool) === 'npm' && manifestIn(files, files.resolve('.'));
   if (!manifest) return null;
-  if (verb === 'ci' || verb === 'clean-install') {
-    const isElsewhere = args.some((word) => /^(--prefix|--workspace|-w)/.test(word));
-    return !isElsewhere && LOCK_FILES.every((name) => knows(name) && !files.stat(name)) ? NO_LOCK_FILE : null;
-  }
+  if (args.some((word) => /^(--prefix|--workspace|-w)/.test(word))) return null;
+  if ((verb === 'ci' || verb === 'clean-install') && LOCK_FILES.every((name) => knows(name) && !files.stat(name)))
+    return NO_LOCK_FILE;
+  const modules = files.resolve('node_modules');
+  const addsPackages =
+    installationOf(words) && Object.keys(textsOf(manifest.dependencies)).length > 0 && !files.stat(modules);
+  if (addsPackages && isRootOnly(context, modules) && !commands.some((command) => GRANTS_ACCESS.test(command)))
+    return `npm error code EACCES\nnpm error Error: EACCES: permission denied, mkdir '${modules}'\nswarmscope: this folder belongs to root. Put USER after this step.\n`;
   const [name = ''] = args;
   if ((verb !== 'run' && verb !== 'run-script') || args.length !== 1 || name.startsWith('-')) return null;
   const mayExist = IMPLIED_SCRIPT.test(name) || commands.some((command) => EDITS_MANIFEST.test(command));

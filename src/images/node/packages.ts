@@ -26,6 +26,12 @@ const WITH_EXPRESS = 'body-parser cookie debug escape-html http-errors mime-type
   ' ',
 );
 
+/** The latest major versions of the simulated packages. */
+const LATEST_MAJOR: Readonly<Record<string, number>> = {
+  ...{ axios: 1, 'body-parser': 2, 'cookie-parser': 1, cors: 2, dotenv: 18, ejs: 7, 'escape-html': 1, express: 5 },
+  ...{ helmet: 9, ioredis: 6, morgan: 1, mysql2: 3, nanoid: 6, pg: 8, redis: 6, uuid: 14 },
+};
+
 /** Returns undefined if the folder has no `package.json`, and null if that is not valid. */
 export function manifestIn(files: ContainerFiles, folder: string): Record<string, unknown> | null | undefined {
   const text = files.read(`${folder}/package.json`);
@@ -69,6 +75,11 @@ export function installPackages({ files, config }: Omit<Place, 'image'>, words: 
     ...textsOf(manifest?.dependencies),
     ...Object.fromEntries(named.map((word) => word.split(/(?<=.)@/)).map(([name, range = 'latest']) => [name, range])),
   };
+  for (const [name, range] of Object.entries<string>(wanted)) {
+    const latest = ownValue(LATEST_MAJOR, name) ?? Number.POSITIVE_INFINITY;
+    if (Number(/^[~^]?(\d+)[.\dx]*$/.exec(range)?.[1]) > latest)
+      return `npm error code ETARGET\nnpm error notarget No matching version found for ${name}@${range}.\nswarmscope: the latest major version that the simulator knows is ${latest}.\n`;
+  }
   for (const [name, version] of Object.entries(withDependencies(wanted))) {
     if (!NAME.test(name)) continue;
     files.makeFolder(`${folder}/node_modules/${name}`, true);

@@ -15,6 +15,7 @@ import { fileCalls } from './file-calls.ts';
 import type { Host, Machine } from './machine/machine.ts';
 import { installedVersion } from './packages.ts';
 import type { Effect, Run } from './process-state.ts';
+import { isRootOnly } from './root-folder.ts';
 
 export const WAKE = 'wake';
 
@@ -74,7 +75,11 @@ export class Turn {
       this.effects.push(one);
     };
     return {
-      ...fileCalls(run, (path, use) => this.withFiles(path, use)),
+      ...fileCalls(
+        run,
+        (path, use) => this.withFiles(path, use),
+        (path) => isRootOnly(context, path),
+      ),
       installed: (name, folder) => {
         const result = this.withFiles(folder, () => ({ value: installedVersion(context, name, folder) }));
         return result.error ? null : result.value;

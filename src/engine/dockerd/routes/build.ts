@@ -68,6 +68,7 @@ export const buildImage: Route = {
     if (text === null) throw invalidParameter(`Cannot locate specified Dockerfile: ${path}`);
     const { images, earlier } = daemon.host.runtime;
     const isEarlier = earlier.includes('standInCode');
+    if (!isEarlier) daemon.host.runtime.state.registry.hasBuilds = true;
     const parsed = parseDockerfile(text, isEarlier);
     if (!parsed.ok) throw invalidParameter(parsed.message);
     const { instructions, escape: mark } = parsed.value;

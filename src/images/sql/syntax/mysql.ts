@@ -113,6 +113,8 @@ const RESERVED_COLUMN =
 function rewriteDefinition(statement: string, extras: MysqlExtras, isMariaDb: boolean): string {
   const [, reserved, onlyInMysql] = RESERVED_COLUMN.exec(statement) ?? [];
   if (reserved && !(isMariaDb && onlyInMysql)) throw mysqlSyntaxError(reserved.split(/['`]/)[0]!, isMariaDb);
+  const onlyInMariaDb = /^(?:CREATE (?:UNIQUE )?|DROP )INDEX (IF (?:NOT )?EXISTS)\b/i.exec(statement)?.[1];
+  if (onlyInMariaDb && !isMariaDb) throw mysqlSyntaxError(onlyInMariaDb, isMariaDb);
   const options =
     /^CREATE TABLE .*\)( ?(?:ENGINE|DEFAULT|CHAR|COLLATE|AUTO_|COMMENT|ROW_)[^()]*)$/i.exec(statement)?.[1] ?? '';
   if (/_(bin|cs)\b/i.test(options)) throw new NotSimulated('a collation that minds case');

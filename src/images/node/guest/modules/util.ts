@@ -45,6 +45,26 @@ const inspect = defineLazily(
   { defaultOptions: () => inspector().inspect.defaultOptions },
 );
 
+/** Like Node's, it styles only what goes to a terminal. */
+function styleText(
+  format: string | string[],
+  text: string,
+  { validateStream = true, stream = process.stdout } = {},
+): string {
+  const codes = [format]
+    .flat()
+    .filter((name) => name !== 'none')
+    .map((name) => {
+      const pair = inspector().inspect.colors[name as keyof Util['inspect']['colors']];
+      if (pair) return pair;
+      throw Object.assign(new TypeError(`The argument 'format' is invalid. Received '${name}'`), {
+        code: 'ERR_INVALID_ARG_VALUE',
+      });
+    });
+  if (validateStream && !stream.isTTY) return text;
+  return codes.reduceRight((inner, [on, off]) => `\x1b[${on}m${inner}\x1b[${off}m`, text);
+}
+
 const types = {
   isDate: (value: unknown): boolean => value instanceof Date,
   isMap: (value: unknown): boolean => value instanceof Map,
@@ -62,6 +82,7 @@ export default defineLazily(
     inspect,
     inherits,
     deprecate,
+    styleText,
     types,
     promisify: Object.assign(promisify, { custom: PROMISIFIED }),
     callbackify: (original: Operation): Operation => withCallback(original),
