@@ -111,7 +111,8 @@ export class RedisConnection {
 
 /** Returns the major version of a package that the program has installed. Without a number, it is the newest. */
 export function installedMajor(name: string): number {
-  return majorOf(call('installed', name, process.argv[1]?.replace(/\/[^/]*$/, '') || process.cwd()) ?? '');
+  // A preloaded module has no process yet, and so no folder.
+  return majorOf(call('installed', name, process.argv[1]?.replace(/\/[^/]*$/, '') || process.cwd() || '/') ?? '');
 }
 
 export function objectOf(words: Reply): Record<string, Reply> {
