@@ -158,29 +158,17 @@ for (const [where, address] of [
   });
 }
 
-test('the editor and the Browser are tabs, and can stand beside the terminal @long', async ({ swarm }) => {
+test('the Browser is a tab, and can stand beside the terminal @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   const picture = await swarm.stage.boundingBox();
-  await button(swarm, 'Editor').click();
-  await expect(page.getByText('No file is open.')).toBeVisible();
-  await swarm.hostButton.click();
-  await terminal.enter('nano notes.txt');
-  const editor = page.getByRole('region', { name: 'nano notes.txt on node1' });
-  await expect(editor.getByRole('textbox')).toBeFocused();
-  await page.keyboard.type('kept');
   await swarm.openBrowser();
   await expect(page.getByRole('heading', { name: 'Load generator' })).toBeVisible();
   await expect(terminal.box).toBeHidden();
   await button(swarm, 'Beside the terminal').click();
   await expect(terminal.box).toBeVisible();
-  await button(swarm, 'Editor').click();
-  await expect(editor).toContainText('kept');
-  await expect(terminal.box).toBeVisible();
   expect(await swarm.stage.boundingBox()).toEqual(picture);
-  await button(swarm, 'Save').click();
-  await expect(editor).toContainText('Wrote 1 line');
 });
 
 test('a command stays in sight once its line has scrolled out @long', async ({ swarm, page }) => {

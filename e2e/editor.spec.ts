@@ -1,4 +1,4 @@
-/** The editor that `nano` and `vi` open over a terminal, used by keyboard alone, and files dropped on a terminal. */
+/** The editor that `nano` and `vi` open, used by keyboard alone, and files dropped on a terminal. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 import { type SwarmPage, test } from './support/swarm-page.ts';
@@ -166,6 +166,7 @@ test('an open editor stays with its host when another is selected, and a power c
   const text = await edit(swarm, terminal, 'nano draft');
   await page.keyboard.type('half a thought');
   await swarm.openTerminal('node1');
+  await page.getByRole('button', { name: 'Editor', exact: true }).click();
   await expect(text).toHaveCount(0);
   await swarm.hostButton.click();
   await page.getByRole('menuitemradio', { name: 'node2' }).click();
@@ -281,7 +282,6 @@ const endings: Record<string, (swarm: SwarmPage) => Promise<unknown>> = {
       .click();
   },
   'its program is interrupted': async (swarm) => {
-    await swarm.hostButton.click();
     await swarm.terminal('node2').press('Control+c');
   },
 };
@@ -305,7 +305,7 @@ for (const [ending, end] of Object.entries(endings)) {
   });
 }
 
-test('unsaved text outlasts a lowered dock and a new branch, and saved text leaves no notice @long', async ({
+test('unsaved text outlasts a closed column and a new branch, and saved text leaves no notice @long', async ({
   swarm,
 }) => {
   const { page } = swarm;
@@ -314,12 +314,12 @@ test('unsaved text outlasts a lowered dock and a new branch, and saved text leav
   await swarm.advance(10);
   await edit(swarm, await swarm.openTerminal('node2'), 'nano draft');
   await page.keyboard.type('half a thought');
-  await page.getByRole('button', { name: 'More room for the picture' }).click();
+  await page.getByRole('button', { name: 'Editor', exact: true }).click();
   await page.keyboard.press('Alt+,');
   await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();
   await page.getByRole('button', { name: 'Kill node5', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Back to now' })).toHaveCount(0);
-  await page.getByRole('button', { name: 'Editor', exact: true }).click();
+  await page.getByRole('button', { name: 'nano has a file open in the editor.' }).click();
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByText('[ Wrote 1 line ]')).toBeVisible();
   expect((await swarm.run('node2', 'cat draft')).screen).toBe('half a thought');
@@ -339,8 +339,8 @@ test('in a low window the problems leave the cursor in sight, and the editor can
   await page.keyboard.insertText(`services:\n${services.join('')}# end`);
   await expect(diagnostics(page).getByRole('button')).toHaveCount(12);
   await expect(page.locator('.cm-activeLine')).toBeInViewport({ ratio: 0.9 });
-  await page.getByRole('button', { name: 'Show the page' }).click();
-  await page.getByRole('button', { name: 'nano has a file open in the Editor tab.' }).click();
+  await page.getByRole('button', { name: 'Editor', exact: true }).click();
+  await page.getByRole('button', { name: 'nano has a file open in the editor.' }).click();
   await expect(page.locator('.cm-activeLine')).toHaveText('# end');
   await expect(page.locator('.cm-activeLine')).toBeInViewport({ ratio: 0.9 });
 });

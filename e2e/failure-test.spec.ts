@@ -66,7 +66,6 @@ test('a failure leads to its line, and the edited file is tested again', async (
   await panel.getByRole('button', { name: 'Show in the file' }).click();
   expect(await editor.evaluate(({ markedAtFocus }) => markedAtFocus)).toContain(PIN);
   await page.keyboard.press('ControlOrMeta+Home');
-  await page.getByRole('button', { name: 'More room for the picture' }).click();
   await panel.getByRole('button', { name: 'Show in the file' }).click();
   await expect(page.locator('.cm-content')).toBeFocused();
   await page.keyboard.press('Shift+Home');

@@ -97,13 +97,14 @@ test('a learner who has chosen Step by step keeps its controls in a lesson @long
   await expect(page.getByRole('menuitemcheckbox', { name: 'Step by step' })).toBeChecked();
 });
 
-test('the editor of a YAML file keeps the snippets of earlier steps beside it @long', async ({ swarm, page }) => {
+test('the editor of a YAML file keeps the snippets of earlier steps below it @long', async ({ swarm, page }) => {
   const [column, terminal] = [new LessonColumn(swarm), new TerminalPane(page, 'node1')];
   await column.openOwn(lesson(block('yaml', 'interval: 2s'), CHALLENGE, block('yaml', 'later: true')));
   await column.next.click();
   await terminal.waitForPrompt();
   await terminal.enter('edit stack.yml');
-  const snippets = page.getByRole('region', { name: 'From the lesson' });
+  const snippets = page.getByRole('group', { name: 'From the lesson' });
+  await snippets.getByText('From the lesson').click();
   await expect(snippets.locator('pre')).toHaveText(['interval: 2s']);
   await expect(snippets).toBeInViewport({ ratio: 1 });
 });

@@ -43,8 +43,8 @@ test('a shell that waits for its editor says so @long', async ({ swarm }) => {
   await swarm.open();
   await swarm.terminal('node1').enter('nano a.yml');
   await expect(swarm.page.locator('.cm-content')).toBeFocused();
-  await button(swarm, 'More room for the picture').click();
-  await button(swarm, 'nano has a file open in the Editor tab.').click();
+  await button(swarm, 'Editor').click();
+  await button(swarm, 'nano has a file open in the editor.').click();
   await expect(swarm.page.locator('.cm-content')).toBeFocused();
 });
 

@@ -33,6 +33,8 @@ export interface SavedView {
   student?: string | null;
   /** The edits in Keep as a lesson. */
   keepDraft?: unknown;
+  /** The workspace's folder and its unsaved texts. */
+  workspace?: unknown;
   /** The private values that the user has included in Share. */
   sharing?: unknown;
   [more: string]: unknown;

@@ -170,7 +170,7 @@ function redirectKey(event: KeyboardEvent): boolean {
     if (field) return true;
     if (isInterrupt || isPaste || !dismissDialogs()) return false;
   }
-  const editor = document.querySelector<HTMLElement>('#terminal .cm-content');
+  const editor = document.querySelector<HTMLElement>(':is(#terminal, [data-program]) .cm-content');
   if (editor?.checkVisibility()) {
     editor.focus();
     // vi must see the key itself, which may be a command and not text.

@@ -10,7 +10,6 @@ import { ErrorBoundary, type Failure, PanelFailure } from '../components/error-b
 import { lazyWithRetry, useArrivedParts } from '../components/lazy.tsx';
 import { NOTICES_ID } from '../components/notice-card.ts';
 import { OpeningProgress } from '../features/sharing/opening-progress.tsx';
-import { useEditors } from '../features/terminal/editor/open-editors.ts';
 import { useActivity, useIsPresenting } from '../state/activity/activity.ts';
 import { useIsPhone } from '../state/breakpoints.ts';
 import { useCapability } from '../state/capabilities.ts';
@@ -19,6 +18,7 @@ import { closeDialog, useDialog } from '../state/dialog.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { useGuide } from '../state/guide.ts';
 import { isScormPackage } from '../state/is-scorm-package.ts';
+import { useEditors } from '../state/open-editors.ts';
 import { useOpening } from '../state/opening.ts';
 import { useSettings } from '../state/settings.ts';
 import { Desktop } from './desktop.tsx';

@@ -14,9 +14,16 @@ import { waitForClusterState } from '../state/first-paint.ts';
 import { useKeepDraft } from '../state/keep-draft.ts';
 import { setSaveFailure, showAutosaveNotice, useOpening } from '../state/opening.ts';
 import { askForPersistentStorage } from '../state/persistent-storage.ts';
+import { savedWorkspace } from '../state/saved-workspace.ts';
 import { useSharing } from '../state/sharing-choice.ts';
+import { noteUserWork } from '../state/stored-work.ts';
+import { throttled } from '../state/throttle.ts';
 import { hasUnsavedWork, protectWork } from '../state/unsaved-work.ts';
 import { call, onCommandRun, onMessage, send, type WorkerConnection } from '../state/worker-client.ts';
+import { useWorkspace } from '../state/workspace.ts';
+
+/** The worker saves each new view at once, so the editor's text is sent only this often. */
+const TYPING_SAVED_MS = 300;
 
 /** The entry that the worker has written last, and the time of the user's last action in it in this tab. */
 let lastWritten = { id: '', actedAt: 0 };
@@ -40,10 +47,15 @@ export async function startAutosave(link: WorkerConnection): Promise<void> {
   useCluster.subscribe(({ view }, before) => view !== before.view && sendSavedView());
   for (const store of [useActivity, useBookmarks, useClusterOwner, useKeepDraft, useSharing])
     store.subscribe(sendSavedView);
+  useWorkspace.subscribe(throttled(sendSavedView, TYPING_SAVED_MS));
+  useWorkspace.subscribe(({ drafts }, before) => drafts.length > before.drafts.length && noteUserWork());
   sendSavedView();
   const { kept: isSaved, besideNewer } = await call({ call: 'keep' });
   if (!isSaved) return;
-  addEventListener('beforeunload', () => send({ type: 'save-now' }));
+  addEventListener('beforeunload', () => {
+    sendSavedView();
+    send({ type: 'save-now' });
+  });
   protectWork(() => useOpening.getState().saveFailure !== null);
   onCommandRun(() => void askForPersistentStorage());
   if (besideNewer) showAutosaveNotice({ is: 'beside newer' });
@@ -84,6 +96,7 @@ function currentView(): SavedView {
     marks: exportBookmarks(),
     sharing: useSharing.getState(),
     keepDraft: useKeepDraft.getState().keepDraft,
+    workspace: savedWorkspace(),
     student,
     record,
     ...state.details,

@@ -21,7 +21,7 @@ import { useSidePanel } from '../state/side-panel.ts';
 import { startEmbedControl } from './embed-control.ts';
 import { FullScreenButton } from './full-screen-button.tsx';
 import { LazyPanel } from './lazy-panel.tsx';
-import { SidePanel } from './lazy-parts.ts';
+import { SidePanel, WorkspaceColumn } from './lazy-parts.ts';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
 import { ViewArea } from './view-area.tsx';
 import { Wall } from './wall.tsx';
@@ -75,13 +75,13 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
       {has('terminal') && (
         <div className="h-[30%] min-h-0 flex-none">
           <ErrorBoundary>
-            <TerminalPanel />
+            <TerminalPanel editor={<WorkspaceColumn isTab />} />
           </ErrorBoundary>
         </div>
       )}
       {hasScene && !has('terminal') && !isExported && (
         <ErrorBoundary>
-          <ProjectedTerminal />
+          <ProjectedTerminal editor={<WorkspaceColumn isTab />} />
         </ErrorBoundary>
       )}
       <footer className={IS_INERT ? 'hidden' : 'flex flex-none items-center justify-end pr-2'}>

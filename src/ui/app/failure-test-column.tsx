@@ -5,15 +5,19 @@ import type { FilePlace } from '../../protocol/failure-test.ts';
 import { leaveExperiment, withTestErrorReport } from '../actions/failure-test.ts';
 import { Button } from '../components/button.tsx';
 import { FailureTestPanel, Notice } from '../features/failure-test/failure-test-panel.tsx';
-import { useEditors } from '../features/terminal/editor/open-editors.ts';
-import { showLine } from '../features/terminal/editor/show-line.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useFailureTest } from '../state/failure-test.ts';
 import { call } from '../state/worker-client.ts';
+import { markLines, openWorkspace, useWorkspace } from '../state/workspace.ts';
 import { applyFix, testEditedFiles, undoFix } from './import-and-test.ts';
 
 /** Opens a line in the editor, after leaving the experiment's branch: a fix belongs in the tested cluster. */
-const showPlace = (place: FilePlace): void => void leaveExperiment().then(() => showLine(place));
+async function showPlace({ file, line }: FilePlace): Promise<void> {
+  await leaveExperiment();
+  // Every host has the scenario's files in its home.
+  await openWorkspace({ file: file.startsWith('/') ? file : `~/${file}`, line });
+  markLines('failure-test', [{ file: useWorkspace.getState().file ?? file, line }]);
+}
 
 export default function FailureTestColumn(): JSX.Element {
   return (
@@ -46,7 +50,7 @@ function LastFix(): JSX.Element | null {
 function EditedFiles(): JSX.Element | null {
   const [names, setNames] = useState('');
   const isImported = useCluster(({ start }) => start?.imported !== undefined);
-  const unsaved = useEditors(({ modified }) => modified.size);
+  const unsaved = useWorkspace(({ drafts }) => drafts.length);
   const deployedAt = useCluster(({ snapshot }) => snapshot?.commands?.file?.at);
   const report = useFailureTest(({ result }) => result?.report);
   // biome-ignore lint/correctness/useExhaustiveDependencies: saving, deploying and testing each ask again.

@@ -5,7 +5,6 @@
 import { t } from '@lingui/core/macro';
 import type { Problem } from '../../protocol/failure-test.ts';
 import { openFailureTest, runFailureTest, withTestErrorReport } from '../actions/failure-test.ts';
-import { useEditors } from '../features/terminal/editor/open-editors.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import {
   type AppliedFix,
@@ -16,6 +15,7 @@ import {
   useFailureTest,
 } from '../state/failure-test.ts';
 import { call } from '../state/worker-client.ts';
+import { useWorkspace } from '../state/workspace.ts';
 import { openPlan, readPlanAgain, useLastImport } from './new-cluster/open-plan.ts';
 
 interface Rewrite {
@@ -55,8 +55,7 @@ async function assertUnedited(expected: Record<string, string>, errorMessage: (n
   const current = { ...useCluster.getState().start?.files, ...files };
   const edited = Object.keys(expected).find((key) => current[key] !== expected[key]);
   if (edited) throw new Error(errorMessage(edited));
-  const { documents, modified } = useEditors.getState();
-  const name = documents.find(({ id }) => modified.has(id))?.name;
+  const name = useWorkspace.getState().drafts[0]?.path.split('/').at(-1);
   if (name !== undefined)
     throw new Error(t`Nothing was changed, because ${name} has unsaved edits. Save or discard them first.`);
 }

@@ -3,7 +3,7 @@ import type { ComponentType } from 'react';
 import { retrying } from '../../lib/retry.ts';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { loadOverlays } from '../components/lazy-overlays.ts';
-import { loadBrowserAndEditor, loadTerminal } from '../features/terminal/terminal-panel.tsx';
+import { importBrowserWindow, loadTerminal } from '../features/terminal/terminal-panel.tsx';
 import { closeDialog, type DialogId } from '../state/dialog.ts';
 import { isScormPackage } from '../state/is-scorm-package.ts';
 import { servedSession } from '../state/server-connection.ts';
@@ -59,7 +59,8 @@ export const NotSavedNotice = lazyWithRetry(
   prefetched(() => import('../features/sharing/autosave/not-saved-notice.tsx')),
 );
 export const RestoreNotice = lazyWithRetry(prefetched(() => import('../features/sharing/autosave/restore-notice.tsx')));
-export const RescuedTexts = lazyWithRetry(prefetched(() => import('../features/terminal/editor/rescued-texts.tsx')));
+export const RescuedTexts = lazyWithRetry(prefetched(() => import('../features/workspace/rescued-texts.tsx')));
+export const WorkspaceColumn = lazyWithRetry(prefetched(() => import('./workspace-column.tsx')));
 
 // These are not prefetched. The course is large, and many visitors never open it.
 export const LessonPanel = lazyWithRetry(() => import('./lesson-column.tsx'));
@@ -89,7 +90,7 @@ export async function loadRemainingParts({ drops }: { drops: boolean }): Promise
   await prefetchTime;
   // Menus and the inspector are one click away from the first screen.
   await Promise.all([loadTerminal, loadOverlays, loadSidePanel, loadMenu].map((load) => retrying<unknown>(load)));
-  const rest = [loadBrowserAndEditor, ...loaders];
+  const rest = [importBrowserWindow, ...loaders];
   await Promise.all(rest.map((load) => retrying<unknown>(load)));
   // A service worker would outlive a SCORM package on the learning platform's site.
   if (servedSession() === null && !isScormPackage())

@@ -20,7 +20,7 @@ import { useElementSize } from '../views/shared/element-size.ts';
 import { objectElements } from '../views/shared/objects/object-boxes.ts';
 import { phoneDockHeight } from './dock-height.ts';
 import { LazyPanel } from './lazy-panel.tsx';
-import { ComparePanel, LessonPanel, SheetPanel, SidePanel } from './lazy-parts.ts';
+import { ComparePanel, LessonPanel, SheetPanel, SidePanel, WorkspaceColumn } from './lazy-parts.ts';
 import { ColumnLoading } from './loading.tsx';
 import { PhoneTopBar } from './top-bar/top-bar.tsx';
 import { ViewOrComparison } from './view-area.tsx';
@@ -97,7 +97,7 @@ export function Phone() {
               style={{ maxHeight }}
             >
               <ErrorBoundary>
-                <TerminalPanel folded={!terminalOpen} onFold={foldPhoneTerminal} />
+                <TerminalPanel folded={!terminalOpen} onFold={foldPhoneTerminal} editor={<WorkspaceColumn isTab />} />
               </ErrorBoundary>
             </div>
           </div>

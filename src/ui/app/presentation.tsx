@@ -26,7 +26,7 @@ import { useStories } from '../state/stories.ts';
 import LayerSwitches from '../views/shared/tools/layer-switches.tsx';
 import { FloatingPanel, useHasFloatingPanel } from './floating-panel.tsx';
 import { LazyPanel } from './lazy-panel.tsx';
-import { ComparePanel, PresenterBar, SheetPanel } from './lazy-parts.ts';
+import { ComparePanel, PresenterBar, SheetPanel, WorkspaceColumn } from './lazy-parts.ts';
 import { MoreMenu } from './top-bar/more-menu.tsx';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
 import { ViewArea, ViewOrComparison } from './view-area.tsx';
@@ -76,7 +76,7 @@ export function Presentation(): JSX.Element {
               </ErrorBoundary>
             </main>
             <ErrorBoundary>
-              <ProjectedTerminal />
+              <ProjectedTerminal editor={<WorkspaceColumn isTab />} />
             </ErrorBoundary>
             <footer
               data-projected={!isComparing || undefined}

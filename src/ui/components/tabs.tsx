@@ -12,6 +12,9 @@ export interface Tab<Id extends string> {
 const SIZES = {
   small: 'h-6 px-2.5 text-small font-medium',
   medium: 'h-7 px-3.5 font-medium max-xl:px-2.5 narrow:px-1.5',
+  /** These tabs lie directly on a card. */
+  plain:
+    'h-7 flex-none! px-2 text-small font-medium -outline-offset-2 aria-selected:bg-raise aria-selected:shadow-none!',
 };
 
 /** A stroke makes the label bolder without making it wider, so that no tab moves. */
@@ -21,7 +24,7 @@ export function TabList<Id extends string>(props: {
   name: string;
   tabs: readonly Tab<Id>[];
   active: Id;
-  onChange: (id: Id) => void;
+  onChange: (id: Id, isClick: boolean) => void;
   /** Id of the element that the tabs switch. */
   controls: string;
   className?: string;
@@ -36,14 +39,14 @@ export function TabList<Id extends string>(props: {
     const wrapped = (next + tabs.length) % tabs.length;
     const tab = tabs[wrapped];
     if (!tab) return;
-    onChange(tab.id);
+    onChange(tab.id, false);
     event.currentTarget.querySelectorAll<HTMLElement>('[role=tab]')[wrapped]?.focus();
   };
   return (
     <div
       role="tablist"
       aria-label={name}
-      className={`flex rounded-[10px] bg-raise p-[3px] phone:p-0 ${className}`}
+      className={`flex ${size === 'plain' ? '' : 'rounded-[10px] bg-raise p-[3px] phone:p-0'} ${className}`}
       onKeyDown={onKeyDown}
     >
       {tabs.map((tab) => (
@@ -56,7 +59,7 @@ export function TabList<Id extends string>(props: {
           aria-selected={tab.id === active}
           aria-keyshortcuts={shortcutName(tab.shortcut)}
           tabIndex={tab.id === active ? 0 : -1}
-          onClick={() => onChange(tab.id)}
+          onClick={() => onChange(tab.id, true)}
           className={`flex-auto rounded-[7px] whitespace-nowrap phone:min-h-11 phone:rounded-[13px] phone:border-3 phone:border-transparent phone:bg-clip-padding phone:px-1 ${SIZES[size]} ${tab.id === active ? ACTIVE : 'text-t2 hover:text-t1'}`}
         >
           {tab.label}

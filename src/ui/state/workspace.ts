@@ -5,9 +5,10 @@
 import { create } from 'zustand';
 import type { EditorProblem } from '../../protocol/editor.ts';
 import { isWithin } from '../../protocol/host-files.ts';
+import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
 import { hasCapability } from './capabilities.ts';
-import { useCluster } from './cluster-store.ts';
 import { closeTab, showTab, useDock } from './dock.ts';
+import { terminalHost } from './terminal-host.ts';
 import { call } from './worker-client.ts';
 
 /** A line to highlight. A `message` is shown below it. */
@@ -32,6 +33,8 @@ export interface Draft {
 export interface WorkspaceState extends WorkspacePlace {
   /** Where it is a tab, it stays open behind the terminal. `host` and `folder` are empty until it has first opened. */
   isOpen: boolean;
+  /** The layout has a column for it. */
+  hasColumn: boolean;
   /** The folder's files as they are on the host. */
   files: Readonly<Record<string, string>>;
   /** The file in front. It need not exist yet. */
@@ -48,7 +51,7 @@ export interface WorkspaceState extends WorkspacePlace {
   project: WorkspacePlace | null;
 }
 
-const CLOSED: WorkspaceState = {
+const CLOSED: Omit<WorkspaceState, 'hasColumn'> = {
   isOpen: false,
   host: '',
   folder: '',
@@ -61,7 +64,7 @@ const CLOSED: WorkspaceState = {
   project: null,
 };
 
-export const useWorkspace = create<WorkspaceState>()(() => CLOSED);
+export const useWorkspace = create<WorkspaceState>()(() => ({ ...CLOSED, hasColumn: false }));
 const { getState: get, setState: set } = useWorkspace;
 
 // --- reading --------------------------------------------------------------------------------------------------------------
@@ -89,15 +92,17 @@ export const unsavedFiles = ({ drafts, host, folder }: WorkspaceState): string[]
 
 // --- opening --------------------------------------------------------------------------------------------------------------
 
-let hasColumn = false;
+/** Returns true if the workspace is in sight, in its column or as the dock's tab. */
+export function useIsWorkspaceShown(): boolean {
+  const isInFront = useDock(({ tab, isFolded, isYielding }) => tab === 'editor' && !isFolded && !isYielding);
+  return useWorkspace(({ isOpen, hasColumn }) => isOpen && (hasColumn || isInFront));
+}
 
 /** Says that the layout shows the workspace as a column. Returns a function that takes it back. */
 export function provideColumn(): () => void {
-  hasColumn = true;
+  set({ hasColumn: true });
   if (useDock.getState().tab === 'editor') closeTab();
-  return () => {
-    hasColumn = false;
-  };
+  return () => set({ hasColumn: false });
 }
 
 export interface OpenRequest {
@@ -118,27 +123,38 @@ let stamp: string | undefined;
 export async function openWorkspace(wanted: OpenRequest = {}): Promise<void> {
   const before = get();
   const last = before.isOpen ? before : before.project;
-  const terminal = useDock.getState().terminalHost ?? useCluster.getState().snapshot?.machines[0]?.name ?? '';
-  const host = wanted.host ?? last?.host ?? terminal;
+  const host = wanted.host ?? last?.host ?? terminalHost() ?? '';
   const folder = wanted.folder ?? (last?.host === host ? last.folder : undefined);
   if (!hasCapability('shells')) return showPlace({ host, folder: folder ?? '' }, before.files, before.file, null);
   const move = ++moves;
-  const listing = await call({ call: 'folder', host, folder, file: wanted.file });
-  if (move !== moves) return;
+  const listing = await readFolder({ host, folder, file: wanted.file });
+  if (!listing || move !== moves) return;
   const place = { host, folder: listing.folder };
   const files = listing.files ?? {};
-  const file = listing.file ?? (isAt(place) ? get().file : null) ?? Object.keys(files)[0] ?? null;
+  const file = listing.file ?? ((isAt(place) && get().file) || null) ?? Object.keys(files)[0] ?? null;
   if (wanted.folder !== undefined) set({ project: place });
   showPlace(place, files, file, wanted.file === undefined ? null : { line: wanted.line });
 }
 
+/** Opens the directory that the terminal is in. */
+export const openAtTerminal = (): Promise<void> => openWorkspace({ host: terminalHost() ?? '', folder: '.' });
+
+/** Resolves to null if the host or the cluster is gone, which the status then says. */
+function readFolder(wanted: Omit<PageCall<'folder'>, 'call'>): Promise<PageCallResult<'folder'> | null> {
+  return call({ call: 'folder', ...wanted }).catch((error: Error) => {
+    setStatus(error.message);
+    return null;
+  });
+}
+
 /** Shows a text that a program has read itself. The workspace keeps its folder if it is open and has the file. */
-export function showText(host: string, path: string, text: string | null, line?: number): void {
+export function showText({ host, path }: Omit<Draft, 'text'>, text: string | null): void {
   const before = get();
   const stays = before.isOpen && before.host === host && nameIn(before.folder, path) !== null;
   const place = { host, folder: stays ? before.folder : path.slice(0, path.lastIndexOf('/')) || '/' };
   const file = nameIn(place.folder, path)!;
-  showPlace(place, { ...(isAt(place) && before.files), ...(text !== null && { [file]: text }) }, file, { line });
+  showPlace(place, { ...(isAt(place) && before.files), ...(text !== null && { [file]: text }) }, file, null);
+  void refreshFiles();
 }
 
 const isAt = ({ host, folder }: WorkspacePlace): boolean => get().host === host && get().folder === folder;
@@ -152,12 +168,7 @@ function showPlace(
   moves++;
   stamp = undefined;
   set({ ...place, isOpen: true, files, file, request, status: '', ...(!isAt(place) && { marks: {} }) });
-  bringToFront();
-}
-
-/** Brings the workspace's tab in front of the terminal. A column is always in sight. */
-export function bringToFront(): void {
-  if (!hasColumn) showTab('editor');
+  if (!get().hasColumn) showTab('editor');
 }
 
 /** Unsaved texts stay. */
@@ -182,8 +193,8 @@ export async function refreshFiles(): Promise<void> {
   const { host, folder, file } = get();
   if (folder === '' || !hasCapability('shells')) return;
   const move = moves;
-  const listing = await call({ call: 'folder', host, folder, file: file || undefined, known: stamp });
-  if (move !== moves || !listing.files) return;
+  const listing = await readFolder({ host, folder, file: file || undefined, known: stamp });
+  if (move !== moves || !listing?.files) return;
   stamp = listing.stamp;
   const before = get();
   const isKept = (name: string): boolean =>
@@ -241,16 +252,8 @@ export function markLines(source: string, marks: readonly LineMark[]): void {
 
 // --- another cluster ------------------------------------------------------------------------------------------------------
 
-export type SavedWorkspace = Pick<WorkspaceState, 'isOpen' | 'host' | 'folder' | 'file' | 'drafts' | 'project'>;
-
-/** Returns what is saved with the cluster's autosave. Drafts may hold private values, so they are stored nowhere else. */
-export function savedWorkspace(): SavedWorkspace | undefined {
-  const { isOpen, host, folder, file, drafts, project } = get();
-  return isOpen || project || drafts.length > 0 ? { isOpen, host, folder, file, drafts, project } : undefined;
-}
-
 /** Empties the workspace for another cluster, or gives it the state that was saved with that one. */
-export function resetWorkspace(saved?: SavedWorkspace): void {
+export function resetWorkspace(saved?: Partial<WorkspaceState>): void {
   closeWorkspace();
   stamp = undefined;
   set({ ...CLOSED, ...saved });

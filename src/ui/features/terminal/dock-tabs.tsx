@@ -8,20 +8,20 @@ import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { WIDE } from '../../state/breakpoints.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { type DockTab, setSideBySide, showTab, showTerminal, useDock } from '../../state/dock.ts';
+import { setSideBySide, showTab, showTerminal, useDock } from '../../state/dock.ts';
 import { useMedia } from '../../state/hooks.ts';
+import { showDocumentOf } from '../../state/open-editors.ts';
 import { changeSettings, useSettings } from '../../state/settings.ts';
 import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
-import { useEditors } from './editor/open-editors.ts';
+import { chooseFile, closeWorkspace, openWorkspace, useIsWorkspaceShown, useWorkspace } from '../../state/workspace.ts';
 
 interface DockTabsProps {
   host: string;
   /** Another tab is in front of the terminal. */
   isCovered: boolean;
-  hasDocument: boolean;
 }
 
-export function DockTabs({ host, isCovered, hasDocument }: DockTabsProps): JSX.Element {
+export function DockTabs({ host, isCovered }: DockTabsProps): JSX.Element {
   const hasShells = useCapability('shells');
   const hasTraffic = useCapability('traffic');
   const isWide = useMedia(WIDE);
@@ -54,8 +54,8 @@ export function DockTabs({ host, isCovered, hasDocument }: DockTabsProps): JSX.E
           {host}
         </Menu>
       )}
-      <Tab tab="editor" label={t`Editor`} className={hasDocument ? '' : 'phone:hidden'} />
-      {hasTraffic && <Tab tab="browser" label={t`Browser`} />}
+      <EditorTab />
+      {hasTraffic && <BrowserTab />}
       {isWide && <SideBySideButton />}
       <button
         type="button"
@@ -70,17 +70,30 @@ export function DockTabs({ host, isCovered, hasDocument }: DockTabsProps): JSX.E
 }
 
 /** A second click on an open tab goes back to the terminal. */
-function Tab({ tab, label, className }: { tab: DockTab; label: string; className?: string }): JSX.Element {
-  const isOpen = useDock((state) => state.tab === tab && !state.isFolded && !state.isYielding);
+function BrowserTab(): JSX.Element {
+  const isOpen = useDock((state) => state.tab === 'browser' && !state.isFolded && !state.isYielding);
   return (
-    <Button
-      variant="quiet"
-      size="small"
-      aria-pressed={isOpen}
-      className={className}
-      onClick={() => showTab(isOpen ? 'terminal' : tab)}
-    >
-      {label}
+    <Button variant="quiet" size="small" aria-pressed={isOpen} onClick={() => showTab(isOpen ? 'terminal' : 'browser')}>
+      {t`Browser`}
+    </Button>
+  );
+}
+
+/** Opens and closes the workspace. A real swarm has no folders, so only a program can open a file there. */
+function EditorTab(): JSX.Element | null {
+  const isShown = useIsWorkspaceShown();
+  const hasShells = useCapability('shells');
+  const isOpen = useWorkspace((state) => state.isOpen);
+  const open = async (): Promise<void> => {
+    await openWorkspace();
+    const { file, hasColumn } = useWorkspace.getState();
+    if (file !== null && hasColumn) chooseFile(file, {});
+  };
+  const leave = (): void => (useWorkspace.getState().hasColumn ? closeWorkspace() : showTab('terminal'));
+  if (!hasShells && !isOpen) return null;
+  return (
+    <Button variant="quiet" size="small" aria-pressed={isShown} onClick={isShown ? leave : open}>
+      {t`Editor`}
     </Button>
   );
 }
@@ -124,7 +137,7 @@ function hostSections(current: string): MenuSection[] {
     onAction: () => {
       openTerminal(name);
       // A host whose shell waits for its editor has nothing else to show.
-      if (useEditors.getState().documents.some(({ host }) => host === name)) showTab('editor');
+      showDocumentOf(name);
     },
   }));
   return [{ title: t`Open a terminal on`, selection: 'single', items }];

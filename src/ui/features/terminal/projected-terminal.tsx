@@ -3,7 +3,7 @@
  * Browser, and the picture gives up that height.
  */
 import { plural, t } from '@lingui/core/macro';
-import { type JSX, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type JSX, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { closeTab } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useWindowHeight, useWindowWidth } from '../../state/hooks.ts';
@@ -14,23 +14,21 @@ import {
   projectedFontSize,
   useProjectedTerminal,
 } from '../../state/projected-terminal.ts';
+import { useTerminalHost } from '../../state/terminal-host.ts';
 import { useTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { DockTabs } from './dock-tabs.tsx';
-import { useEditorOf } from './editor/open-editors.ts';
 import { PinnedCommand, usePinnedCommand } from './pinned-command.tsx';
 import { RESTING_ROWS } from './shown-rows.ts';
 import { heightForTerminal } from './spare-height.ts';
-import { useTerminalHost } from './terminal-host.ts';
 import { TerminalContent, useOtherTab } from './terminal-panel.tsx';
 
 /** No row is higher, in the font's size. */
 const ROW_EMS = 1.4;
 
-export function ProjectedTerminal(): JSX.Element {
+export function ProjectedTerminal({ editor }: { editor: ReactNode }): JSX.Element {
   const { isTyping, stepHosts, height, earlier, more } = useProjectedTerminal();
   const host = useTerminalHost();
   const pinned = usePinnedCommand(host);
-  const editor = useEditorOf(host);
   const { isBeside, isCovered } = useOtherTab();
   const hasOtherTab = isBeside || isCovered;
   const hasSlide = useGuide(({ stage }) => stage === 'slide');
@@ -74,7 +72,7 @@ export function ProjectedTerminal(): JSX.Element {
           data-on-demand="aside"
           className="flex flex-none items-center gap-1 px-2 text-body [zoom:var(--overlay-zoom,1)]"
         >
-          {host && <DockTabs host={host} isCovered={isCovered} hasDocument={editor !== null} />}
+          {host && <DockTabs host={host} isCovered={isCovered} />}
         </div>
       </div>
       <div
@@ -82,7 +80,7 @@ export function ProjectedTerminal(): JSX.Element {
         className={`relative box-content transition-[height] duration-200 ease-chrome motion-reduce:transition-none ${hasOtherTab || rowsHeight === 0 ? '' : 'py-[0.25em]'}`}
         style={{ height: isAway ? 0 : rowsHeight }}
       >
-        <TerminalContent host={host} className="h-full" />
+        <TerminalContent host={host} editor={editor} className="h-full" />
         {earlier + more > 0 && !isCovered && (
           <p
             data-theme="dark"

@@ -1,21 +1,12 @@
-/** Decides which host's terminal is shown, and moves it off a node that has died. */
+/** Moves the terminal off a node that has died. */
 
 import { t } from '@lingui/core/macro';
-import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
-import { hasCapability, onlyShell } from '../../state/capabilities.ts';
+import type { MachineView } from '../../../protocol/snapshot.ts';
+import { hasCapability } from '../../state/capabilities.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { setTerminalHost, useDock } from '../../state/dock.ts';
+import { hostOf } from '../../state/terminal-host.ts';
 import { moveTerminal } from '../../state/terminal-sessions.ts';
-
-/** Returns the chosen host while it exists, otherwise the first one. */
-export function useTerminalHost(): string | null {
-  const chosen = useDock((state) => state.terminalHost);
-  return useCluster(({ start: scenario, snapshot }) => onlyShell(scenario) ?? hostOf(snapshot, chosen)?.name ?? null);
-}
-
-function hostOf(snapshot: Snapshot | null, chosen: string | null): MachineView | undefined {
-  return snapshot?.machines.find(({ name }) => name === chosen) ?? snapshot?.machines[0];
-}
 
 /** Picks a host that is on: a connected manager if there is one, since only managers take swarm commands. */
 export function liveHost(machines: readonly MachineView[]): MachineView | undefined {

@@ -1,7 +1,6 @@
 /** The dock, the panel below the view: a host's terminal, with the editor or the Browser in front of or beside it. */
 
 import { t } from '@lingui/core/macro';
-import { Trans } from '@lingui/react/macro';
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type JSX, type ReactNode, Suspense, useEffect } from 'react';
 import { flushSync } from 'react-dom';
@@ -12,21 +11,20 @@ import { useHasLesson } from '../../state/activity/activity.ts';
 import { WIDE } from '../../state/breakpoints.ts';
 import { engineRuns } from '../../state/cluster-shown.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { showTab, showTerminal, useDock } from '../../state/dock.ts';
+import { showTerminal, useDock } from '../../state/dock.ts';
 import { firstPaint } from '../../state/first-paint.ts';
 import { useMedia } from '../../state/hooks.ts';
+import { showDocumentOf, useDocumentInFront, useEditors } from '../../state/open-editors.ts';
+import { useTerminalHost } from '../../state/terminal-host.ts';
 import { ensureSession, requestTerminalFocus, sendInput } from '../../state/terminal-sessions.ts';
+import { useIsWorkspaceShown } from '../../state/workspace.ts';
 import { DockTabs } from './dock-tabs.tsx';
-import { useEditorOf } from './editor/open-editors.ts';
 import { PinnedCommand, usePinnedCommand } from './pinned-command.tsx';
 import { SuggestedCommands } from './suggested-commands.tsx';
-import { useTerminalHost } from './terminal-host.ts';
 import { WaitNotice } from './wait-notice.tsx';
 
-const importBrowserWindow = () => import('./browser/browser-window.tsx');
+export const importBrowserWindow = () => import('./browser/browser-window.tsx');
 const BrowserWindow = lazyWithRetry(importBrowserWindow);
-const importEditorPane = () => import('./editor/editor-pane.tsx');
-const EditorPane = lazyWithRetry(importEditorPane);
 const PreviewOfLine = lazyAfter(engineRuns, async () => ({
   default: (await import('./preview-of-line.tsx')).PreviewOfLine,
 }));
@@ -38,11 +36,6 @@ export async function loadTerminal(): Promise<typeof import('./terminal-body.tsx
   return body;
 }
 
-/** Loads the code of the Browser and the editor. */
-export async function loadBrowserAndEditor(): Promise<void> {
-  await Promise.all([importBrowserWindow(), importEditorPane()]);
-}
-
 interface TerminalPanelProps {
   /** Only the header is shown. */
   folded?: boolean;
@@ -50,16 +43,17 @@ interface TerminalPanelProps {
   onFold?: (folded: boolean) => void;
   /** The button that raises and lowers the panel. */
   heightButton?: ReactNode;
+  /** The workspace, in a layout that has no column for it. */
+  editor?: ReactNode;
   /** The splitter that sizes the panel. */
   children?: ReactNode;
 }
 
 export function TerminalPanel(props: TerminalPanelProps) {
-  const { folded = false, onFold, heightButton, children } = props;
+  const { folded = false, onFold, heightButton, editor, children } = props;
   const host = useTerminalHost();
   const { isCovered } = useOtherTab();
   const hasLesson = useHasLesson();
-  const editor = useEditorOf(host);
   const pinned = usePinnedCommand(folded || isCovered ? null : host);
   return (
     <section aria-label={t`Terminals`} className="relative flex h-full flex-col bg-terminal">
@@ -69,7 +63,7 @@ export function TerminalPanel(props: TerminalPanelProps) {
         data-theme="dark"
         className="flex h-9 flex-none items-center gap-1 px-2 text-t1 phone:h-auto phone:min-h-12 phone:flex-wrap phone:gap-0 phone:px-1"
       >
-        {host && <DockTabs host={host} isCovered={isCovered} hasDocument={editor !== null} />}
+        {host && <DockTabs host={host} isCovered={isCovered} />}
         {pinned && (
           <PinnedCommand
             command={pinned}
@@ -100,7 +94,7 @@ export function TerminalPanel(props: TerminalPanelProps) {
           />
         )}
       </div>
-      <TerminalContent host={host} className={folded ? 'hidden' : 'min-h-0 flex-1'} />
+      <TerminalContent host={host} editor={editor} className={folded ? 'hidden' : 'min-h-0 flex-1'} />
     </section>
   );
 }
@@ -114,10 +108,10 @@ export function useOtherTab(): { isBeside: boolean; isCovered: boolean } {
 }
 
 /** The panel without its bar: the host's terminal, and the editor or the Browser. */
-export function TerminalContent({ host, className }: { host: string | null; className: string }): JSX.Element {
+export function TerminalContent(props: { host: string | null; editor: ReactNode; className: string }): JSX.Element {
+  const { host, editor, className } = props;
   const tab = useDock((state) => state.tab);
   const { isBeside, isCovered } = useOtherTab();
-  const editor = useEditorOf(host);
   const sessionNumber = useCluster((state) => state.sessionNumber);
   const isEngineLoading = useCluster((state) => state.isRecorded);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new cluster needs a new session.
@@ -139,7 +133,7 @@ export function TerminalContent({ host, className }: { host: string | null; clas
         <div className="relative min-h-0 flex-1">{host && <TerminalBody host={host} />}</div>
         {host && <WaitNotice host={host} />}
         <PreviewOfLine host={host} />
-        {editor?.host === host && tab !== 'editor' && <EditorNotice program={editor.program} />}
+        {host && <EditorNotice host={host} />}
       </div>
       {tab !== 'terminal' && (
         <section
@@ -150,7 +144,7 @@ export function TerminalContent({ host, className }: { host: string | null; clas
           <Suspense fallback={null}>
             <ErrorBoundary resetKey={tab}>
               {tab === 'browser' && <BrowserWindow />}
-              {tab === 'editor' && (editor ? <EditorPane key={editor.id} document={editor} /> : <NoDocument />)}
+              {tab === 'editor' && editor}
             </ErrorBoundary>
           </Suspense>
         </section>
@@ -182,27 +176,16 @@ function PromptButton({ isShown }: { isShown: boolean }): ReactNode {
   );
 }
 
-/** The shell shows no prompt while it waits for its editor, and would look dead. */
-function EditorNotice({ program }: { program: string }) {
+/** The shell shows no prompt while it waits for its editor, and would look dead if that were out of sight. */
+function EditorNotice({ host }: { host: string }): JSX.Element | null {
+  const waiting = useEditors(({ documents }) => documents.findLast((document) => document.host === host));
+  const inFront = useDocumentInFront();
+  const isShown = useIsWorkspaceShown();
+  if (!waiting || (isShown && waiting === inFront)) return null;
+  const { program } = waiting;
   return (
-    <Button variant="inverse" className="absolute bottom-1 left-4" onClick={() => showTab('editor')}>
-      {t`${program} has a file open in the Editor tab.`}
+    <Button variant="inverse" className="absolute bottom-1 left-4" onClick={() => showDocumentOf(host)}>
+      {t`${program} has a file open in the editor.`}
     </Button>
-  );
-}
-
-function NoDocument() {
-  return (
-    <p className="grid h-full place-content-center px-6 text-center text-t2">
-      <span>
-        <Trans>
-          No file is open. Type{' '}
-          <code translate="no" className="text-t1">
-            nano docker-compose.yml
-          </code>{' '}
-          in the terminal to edit one here.
-        </Trans>
-      </span>
-    </p>
   );
 }

@@ -2,16 +2,16 @@
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
-import { Button } from '../../../components/button.tsx';
-import { copyText } from '../../../components/copy-text.ts';
-import { downloadText } from '../../../components/download.ts';
-import { noticeCard } from '../../../components/notice-card.ts';
-import { useCapability } from '../../../state/capabilities.ts';
-import { isAbsent, useClusterOwner } from '../../../state/cluster-owner.ts';
-import { showTerminal } from '../../../state/dock.ts';
-import { send } from '../../../state/worker-client.ts';
-import { useTerminalHost } from '../terminal-host.ts';
-import { discardRescued, type RescuedText, useEditors } from './open-editors.ts';
+import { Button } from '../../components/button.tsx';
+import { copyText } from '../../components/copy-text.ts';
+import { downloadText } from '../../components/download.ts';
+import { noticeCard } from '../../components/notice-card.ts';
+import { useCapability } from '../../state/capabilities.ts';
+import { isAbsent, useClusterOwner } from '../../state/cluster-owner.ts';
+import { showTerminal } from '../../state/dock.ts';
+import { discardRescued, type RescuedText, useEditors } from '../../state/open-editors.ts';
+import { useTerminalHost } from '../../state/terminal-host.ts';
+import { send } from '../../state/worker-client.ts';
 
 export default function RescuedTexts(): JSX.Element[] {
   const owner = useClusterOwner();
@@ -20,12 +20,19 @@ export default function RescuedTexts(): JSX.Element[] {
     .map((rescued) => <Notice key={rescued.key} rescued={rescued} />);
 }
 
+function whatHappened({ program, host, name }: RescuedText): string {
+  if (!program) return t`You had not saved ${name} on ${host}.`;
+  return name === ''
+    ? t`${program} on ${host} ended before you saved.`
+    : t`${program} on ${host} ended before you saved ${name}.`;
+}
+
 function Notice({ rescued }: { rescued: RescuedText }): JSX.Element {
-  const { program, host, name, text } = rescued;
+  const { program, name, text } = rescued;
   const [copied, setCopied] = useState('');
   const hasShells = useCapability('shells');
   const target = useTerminalHost();
-  const fileName = name.slice(name.lastIndexOf('/') + 1) || program;
+  const fileName = name.slice(name.lastIndexOf('/') + 1) || (program ?? 'nano');
   // As in nano after a hangup, the suffix keeps the original file from being overwritten.
   const copyName = `${fileName}.save`;
   const writeTo = (to: string): void => {
@@ -35,10 +42,7 @@ function Notice({ rescued }: { rescued: RescuedText }): JSX.Element {
   return (
     <aside aria-label={t`Unsaved text`} className={`${noticeCard} flex-wrap items-center gap-x-1.5! pr-3!`}>
       <p role="alert" className="w-full wrap-anywhere">
-        {name === ''
-          ? t`${program} on ${host} ended before you saved.`
-          : t`${program} on ${host} ended before you saved ${name}.`}{' '}
-        {t`Your text is kept until you discard it or leave the page.`}
+        {whatHappened(rescued)} {t`Your text is kept until you discard it or leave the page.`}
       </p>
       {hasShells && target && (
         <Button tooltip={t`Writes ${copyName} to the terminal's directory.`} onClick={() => writeTo(target)}>

@@ -3,8 +3,7 @@
  * capturing it, because they are part of the editor's state, which is reused when the pane is remounted.
  */
 import type { EditorView } from '@codemirror/view';
-import type { EditorProblem } from '../../../../protocol/editor.ts';
-import type { EditedText } from './open-editors.ts';
+import type { EditorProblem } from '../../../protocol/editor.ts';
 
 /** The callbacks into the surrounding pane. */
 export interface EditorActions {
@@ -16,7 +15,6 @@ export interface EditorActions {
   close(how?: { force?: boolean; exit?: number }): void;
   isModified(): boolean;
   showMessage(message: string): void;
-  onChange(text: EditedText): void;
   onProblems(problems: readonly EditorProblem[]): void;
 }
 

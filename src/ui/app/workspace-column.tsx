@@ -1,0 +1,7 @@
+/** Gives the workspace the parts that other features supply, since features cannot import each other. */
+import type { JSX } from 'react';
+import { Workspace } from '../features/workspace/workspace.tsx';
+
+export default function WorkspaceColumn({ isTab = false }: { isTab?: boolean }): JSX.Element {
+  return <Workspace isTab={isTab} />;
+}

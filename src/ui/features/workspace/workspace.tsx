@@ -1,0 +1,101 @@
+/** The workspace: a folder's files as tabs, the editor for the one in front, and a footer. */
+import { t } from '@lingui/core/macro';
+import { Minimize2 } from 'lucide-react';
+import { type JSX, type ReactNode, useEffect, useState } from 'react';
+import { Button, CloseButton } from '../../components/button.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
+import { showTab } from '../../state/dock.ts';
+import { useDocumentInFront } from '../../state/open-editors.ts';
+import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
+import { throttled } from '../../state/throttle.ts';
+import { onTerminalOutput } from '../../state/worker-client.ts';
+import { closeWorkspace, pathIn, refreshFiles, useWorkspace } from '../../state/workspace.ts';
+import { EditorPane } from './editor-pane.tsx';
+import { FileTabs } from './file-tabs.tsx';
+import { Footer } from './footer.tsx';
+
+interface WorkspaceProps {
+  /** It is a tab of the dock, and fills a window that has no room for one. Otherwise it fills its column. */
+  isTab: boolean;
+  /** Stands below the editor. */
+  panel?: ReactNode;
+  /** The footer's buttons. `nano` and `vi` show their keys in that place. */
+  actions?: ReactNode;
+}
+
+const AS_TAB = 'fixed inset-0 z-40 desktop:not-low:absolute desktop:not-low:z-10';
+
+export function Workspace({ isTab, panel, actions }: WorkspaceProps): JSX.Element {
+  const host = useWorkspace((state) => state.host);
+  const folder = useWorkspace((state) => state.folder);
+  const file = useWorkspace((state) => state.file);
+  const isListed = useWorkspace(({ files }) => file !== null && Object.hasOwn(files, file));
+  const opened = useDocumentInFront();
+  const hasRead = useFreshFiles();
+  const title = opened?.name || t`Untitled`;
+  const program = opened?.program;
+  const close = (): void => {
+    closeWorkspace();
+    requestTerminalFocus();
+  };
+  return (
+    <section
+      data-editor
+      data-program={program}
+      aria-label={program ? t`${program} ${title} on ${host}` : t`Files on ${host}`}
+      onFocus={() => void refreshFiles()}
+      className={`flex flex-col bg-card ${isTab ? AS_TAB : 'min-h-0 flex-1'}`}
+    >
+      <FileTabs>
+        {/* An editor that fills the window covers the tabs, and the lesson that says what to write. */}
+        {isTab && (
+          <Button
+            variant="quiet"
+            icon={Minimize2}
+            aria-label={t`Show the page`}
+            className="desktop:not-low:hidden"
+            onClick={() => showTab('terminal')}
+          />
+        )}
+        {!opened && <CloseButton aria-label={t`Close the editor`} onClick={close} />}
+      </FileTabs>
+      {file !== null && (hasRead || isListed || opened) ? (
+        <EditorPane
+          key={opened?.id ?? `${host}:${pathIn(folder, file)}`}
+          file={file}
+          opened={opened}
+          panel={panel}
+          actions={actions}
+        />
+      ) : (
+        <>
+          <p className="grid flex-1 place-content-center px-6 text-center text-t2">
+            {hasRead && t`${folder} on ${host} has no files yet. Press + to make one.`}
+          </p>
+          {panel}
+          <Footer status="">{actions}</Footer>
+        </>
+      )}
+    </section>
+  );
+}
+
+const REFRESH_MS = 300;
+
+/** Reads the folder whenever a command may have changed it. Returns true once it has been read. */
+function useFreshFiles(): boolean {
+  const [hasRead, setHasRead] = useState(false);
+  useEffect(() => {
+    void refreshFiles().then(() => setHasRead(true));
+    const refresh = throttled<void>(() => void refreshFiles(), REFRESH_MS);
+    const stops = [
+      onTerminalOutput(() => refresh()),
+      useCluster.subscribe(({ eventsVersion }, before) => eventsVersion !== before.eventsVersion && refresh()),
+      refresh.cancel,
+    ];
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }, []);
+  return hasRead;
+}
