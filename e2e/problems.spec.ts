@@ -44,9 +44,9 @@ test('the count moves nothing, and its list gives symptom, age, cause, command a
   await swarm.advance(10);
   await expect(entry).toContainText(/began 4\d s ago/);
 
-  await expect(entry).not.toContainText('Read the whole log');
+  await expect(entry).not.toContainText('Set the environment variable');
   await button(entry, 'How to fix').click();
-  await expect(entry).toContainText('Read the whole log');
+  await expect(entry).toContainText('Set the environment variable');
   await button(entryOf(listOf(swarm), /^cache/), 'docker service ps --no-trunc cache').click();
   const terminal = swarm.terminal('node1');
   await terminal.expectText('no suitable node');

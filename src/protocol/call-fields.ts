@@ -100,6 +100,7 @@ export const importRequest: FieldSchemas<ImportRequest> = {
   mergesOverride: v.optional(flag),
   undecoded: v.optional(v.array(text)),
   plansClients: v.optional(flag),
+  buildsCode: v.optional(flag),
   nodes: v.optional(only({ managers: integer(), workers: integer() })),
   seed: v.optional(integer(Number.MIN_SAFE_INTEGER)),
   choices: v.optional(stringRecord),

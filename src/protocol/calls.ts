@@ -46,6 +46,7 @@ import type { PageNote } from './lecture-note.ts';
 import type { LessonProblem } from './lesson-problem.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
 import { pageNoteSchema } from './page-note-schema.ts';
+import type { ProjectExport, ProjectPlan } from './project-plan.ts';
 import type { Repeatable } from './repeatable.ts';
 import type { ReplayDifference, ReplayReport } from './replay.ts';
 import type { RequestRef, TypedRequest } from './request-story.ts';
@@ -414,6 +415,10 @@ export const CALLS = {
   'cancel-playtest': call({ run: text }).answers<{ wasRunning: boolean }>(),
   /** Repeats an experiment of the latest failure test in a branch of the cluster, and plays it. */
   'watch-experiment': call({ id: text }),
+  /** Plans Build and deploy for a host's folder. `file` is the one in front, which chooses among several stacks. */
+  'plan-project': call({ host: text, folder: text, file: v.optional(text) }).answers<{ plan: ProjectPlan }>(),
+  /** Returns that folder as it goes to real hosts. */
+  'export-project': call({ host: text, folder: text, file: v.optional(text) }).answers<{ project: ProjectExport }>(),
   /** Reads stack files or docker output. The running cluster does not change. */
   'read-import': callWith<ImportRequest>(importRequest).answers<{ plan: ImportPlan }>(),
   /** Tries on a copy of the cluster which requests reach the applications behind its proxies. */

@@ -17,6 +17,8 @@ export interface ImportRequest {
   undecoded?: readonly string[];
   /** Asks for `ImportPlan.web`, the routes that the background clients will call. */
   plansClients?: boolean;
+  /** For the workspace: keeps the sources of a Node.js application, and adds what it takes to build and deploy it. */
+  buildsCode?: boolean;
   /** Absent: the described swarm, or three managers and two workers. */
   nodes?: { managers: number; workers: number };
   seed?: number;

@@ -312,6 +312,8 @@ export interface ImportPlan {
   start: Start;
   /** Runs on the first host once the scenario is loaded. */
   command?: string;
+  /** The stack is built from its sources, so Build and deploy takes the place of `command`. */
+  isBuilt?: true;
   /** Everything that was left out, changed or made up. */
   notes: string[];
   leftOut?: LeftOut;

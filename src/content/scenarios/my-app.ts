@@ -1,11 +1,11 @@
 /** What the scenario `my-app` has beyond its nodes: a project to build and deploy, a registry, and a file server. */
-import type { Start } from '../../protocol/start.ts';
+import type { Start, StartRequest } from '../../protocol/start.ts';
 import { notesFiles } from '../examples/notes.ts';
 
 export const MY_APP = 'my-app';
 
 /** It is outside the swarm, so no node takes it down. */
-const FILE_SERVER = '192.168.99.50';
+export const FILE_SERVER = '192.168.99.50';
 
 /** Its images are on the file server. In a local volume, they would be lost with the registry's node. */
 const registry = {
@@ -33,8 +33,10 @@ const registry = {
   },
 };
 
+export const registryRequest: StartRequest = { method: 'POST', path: '/services/create', body: registry };
+
 export const myApp: Pick<Start, 'files' | 'provisions' | 'requests'> = {
   files: notesFiles,
   provisions: { fileServers: [FILE_SERVER] },
-  requests: [{ method: 'POST', path: '/services/create', body: registry }],
+  requests: [registryRequest],
 };

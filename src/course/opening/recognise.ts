@@ -151,6 +151,8 @@ const recogniseEach = (files: Readonly<Record<string, string>>): Recognised[] =>
       .map((kind) => ({ kind, path, text })),
   );
 
+const APPLICATION_FILES = ['package.json', 'app.js', 'server.js', 'index.js'];
+
 const isScenarioIndex = ({ path }: Recognised): boolean => /(^|\/)index\.json$/.test(path);
 const isProse = ({ path }: Recognised): boolean => isMarkdownName(path) || /\.txt$/i.test(path);
 
@@ -178,8 +180,10 @@ export function recogniseFolder(files: Readonly<Record<string, string>>): Recogn
   // Pages that each create a swarm may be separate labs.
   const offersPages =
     !tutorial || stacks.length > 0 || sheets.filter(({ text }) => /^[^`\n]*docker swarm init/m.test(text)).length > 1;
+  // The import writes the stack file of an application that has none.
+  const hasStack = stacks.length > 0 || (!tutorial && APPLICATION_FILES.some((name) => Object.hasOwn(files, name)));
   return [
-    ...(stacks.length > 0 ? [{ kind: 'stack' as const, path: '', text: '' }] : []),
+    ...(hasStack ? [{ kind: 'stack' as const, path: '', text: '' }] : []),
     ...(swarm ? [{ kind: 'swarm' as const, path: '', text: swarm }] : []),
     ...(tutorial ? [tutorial] : []),
     ...(offersPages ? sheets : []),

@@ -17,6 +17,7 @@ import { problemsInCopy } from '../docker-output/problems-in-copy.ts';
 import { readDockerOutput } from '../docker-output/read-docker-output.ts';
 import { scenarioFromDocker } from '../docker-output/scenario-from-docker.ts';
 import { maskingRefusals } from '../masking/masks.ts';
+import { completeProject, withOwnCode } from './deploy/own-code.ts';
 import { type Project, readProject } from './project.ts';
 import { MAX_FILE } from './project-files.ts';
 import { refusalAt } from './refusal.ts';
@@ -38,15 +39,16 @@ export interface ImportTrial {
 }
 
 /** Throws a `CallError` with the cause if the request cannot be imported. */
-export async function tryImport(request: ImportRequest, platform: SandboxPlatform): Promise<ImportTrial> {
-  checkChoices(request);
-  checkName(request);
+export async function tryImport(given: ImportRequest, platform: SandboxPlatform): Promise<ImportTrial> {
+  checkChoices(given);
+  checkName(given);
+  const { request, notes } = given.buildsCode ? completeProject(given) : { request: given, notes: [] };
   const project = readProject(request);
   const privateSources = {
     files: [...(project?.files ?? [])],
     choices: request.choices,
   };
-  return maskingRefusals(privateSources, () => tryProject(project, request, platform));
+  return maskingRefusals(privateSources, () => tryProject(project, request, platform, notes));
 }
 
 /** Builds the swarm on a new cluster and deploys the stack there. Without a `project`, only the swarm is copied. */
@@ -54,8 +56,8 @@ async function tryProject(
   project: Project | null,
   request: ImportRequest,
   platform: SandboxPlatform,
+  notes: string[],
 ): Promise<ImportTrial> {
-  const notes: string[] = [];
   // The nodes come from pasted output of Docker, if there is any. With a stack, a chosen node count overrides it.
   const description = project ? project.swarm : (request.text ?? '');
   const usesDescription = !project || (description !== '' && !request.nodes);
@@ -66,16 +68,23 @@ async function tryProject(
   const world = platform.createWorld(start);
   const { runner } = sandboxOf(world, start, {}, platform);
   if (!stack) return { plan: { start, notes: [...notes, ...problemsIn(world)] }, world, runner };
-  const { command, leftOut, needsName } = stack;
+  const { command, leftOut, needsName, builds } = stack;
   const { exit, messages } = await runDeployment(runner, start, command);
   if (exit !== 0) throw deploymentError(project, start.imported!.name, messages.at(-1) ?? '');
   await runner.driver.advance(world.now + SETTLING_MICROS);
-  notes.push(...stack.notes, ...messages, ...problemsIn(world));
+  const isBuilt = builds.length > 0;
+  // Stand-ins have run in the place of the code, and their problems say nothing about it.
+  const seen = isBuilt
+    ? messages.filter((line) => !line.endsWith('options: build'))
+    : [...messages, ...problemsIn(world)];
+  notes.push(...stack.notes, ...seen);
+  const published = world.snapshot().services.flatMap(({ ports }) => ports.map((port) => port.published));
   const { candidates } = project;
   return {
     plan: {
-      start,
+      start: request.buildsCode ? withOwnCode(start, builds, published) : start,
       command,
+      ...(isBuilt && { isBuilt }),
       notes,
       ...(needsName && { needsName }),
       ...(leftOut && { leftOut }),

@@ -6,6 +6,9 @@ import type { Start } from '../../protocol/start.ts';
 import { loginEnvironment } from '../../shell/shell.ts';
 import { placeholders } from '../docker-output/imported-objects.ts';
 import { quoted } from '../recreate/swarm-commands.ts';
+import type { Build } from './deploy/builds.ts';
+import { type StackSource, stackDeployCommand } from './deploy/folder-stack.ts';
+import { ownBuilds } from './deploy/own-code.ts';
 import { supplyHosts } from './hosts/supply-hosts.ts';
 import { type LoadedStack, loadStack } from './load-stack.ts';
 import { notesOnUnread, type Project, unreadOverrides } from './project.ts';
@@ -21,6 +24,8 @@ export interface StackScenario {
   /** The files refer to a service with the stack's prefix, so the stack's name matters. */
   needsName: boolean;
   leftOut?: LeftOut;
+  /** With `buildsCode`, the images whose sources are among the files. */
+  builds: Build[];
 }
 
 /** With `keepsNodes`, the swarm's nodes were described by the user, and are not made up. */
@@ -37,7 +42,8 @@ export function scenarioForStack(
   const externals = supplyExternals(loaded.stack, swarm.requests ?? [], choices);
   const requests = [...(swarm.requests ?? []), ...externals.requests];
   // Collects the files: the user's, those made up for the stack, its overrides, and a script with its variables.
-  const used = request.onlyUsed || project.keptFiles ? usedFiles(project, loaded, swarm.hosts) : null;
+  const builds = request.buildsCode ? ownBuilds(project.files, loaded.written, project.stackFiles[0]!) : [];
+  const used = request.onlyUsed || project.keptFiles ? usedFiles(project, loaded, swarm.hosts, builds) : null;
   const userFiles = used?.files ?? project.files;
   const files = new Map([...userFiles, ...suppliedFiles.map((file) => [file.name, file.value] as const)]);
   const addFile = (wanted: string, text: string): string => {
@@ -72,6 +78,7 @@ export function scenarioForStack(
       ...(project.swarm !== '' && { text: project.swarm }),
       ...(nodes && { nodes }),
       ...(seed !== undefined && { seed }),
+      ...(builds.length > 0 && { buildsCode: true }),
       ...(Object.keys(choices).length > 0 && { choices }),
     },
   };
@@ -84,7 +91,7 @@ export function scenarioForStack(
   const provisions = { ...hosts.start.provisions, sharedVolumes };
   const start = { ...hosts.start, ...(sharedVolumes.length > 0 && { provisions }), imported };
   const needsName = usesFullNames(loaded);
-  return { start, command: deployCommand(start), notes, needsName, ...(used && { leftOut: used.leftOut }) };
+  return { start, command: deployCommand(start), notes, needsName, builds, ...(used && { leftOut: used.leftOut }) };
 }
 
 /** Returns true if a variable or an argument has a word such as `shop_db`, where `db` is a service. */
@@ -97,18 +104,19 @@ function usesFullNames({ stack, specs }: LoadedStack): boolean {
   return [...stack.services.keys()].some((service) => words.some((word) => word.endsWith(`_${service}`)));
 }
 
-/** Returns the command that deploys a scenario's imported stack, with the files that the import has added for it. */
-export function deployCommand({ imported, files = {} }: Start): string {
+/** Says how a scenario's imported stack is deployed, with the files that the import has added for it. */
+export function importedSource({ imported, files = {} }: Start): StackSource {
   const { name, stackFiles, ownFiles } = imported!;
   // If the user's files had its name, an added file has got underscores in front.
   const added = (ending: string): string[] =>
     Object.keys(files)
       .filter((key) => key.replace(/^_+/, '') === `${name}-${ending}` && !ownFiles.includes(key))
       .slice(-1);
-  const options = [...stackFiles, ...added('overrides.yml')].map((file) => `-c ${quoted(file)} `).join('');
-  const loadVariables = added('variables.sh').map((file) => `source ~/${file}`);
-  return [...loadVariables, `docker stack deploy ${options}${name}`].join(' && ');
+  return { name, stackFiles: [...stackFiles, ...added('overrides.yml')], variablesFile: added('variables.sh')[0] };
 }
+
+/** Returns the command that deploys a scenario's imported stack from the home directory. */
+export const deployCommand = (start: Start): string => stackDeployCommand(importedSource(start), false, '~');
 
 function noteOnOverrides(file: string, overrides: readonly Assumption[]): string {
   const settings = overrides.flatMap(({ name, value }) => (value === '' ? [] : name)).join(', ');

@@ -6,6 +6,7 @@ import type { LeftOut } from '../../protocol/import.ts';
 import type { StartHost } from '../../protocol/start.ts';
 import { nameOf, resolvePath } from '../../shell/os/paths.ts';
 import { HOME } from '../../shell/shell.ts';
+import { type Build, prefixOf } from './deploy/builds.ts';
 import { gitIgnores } from './git-ignore.ts';
 import { contentFor, readerOf, usesBySource } from './hosts/supply-binds.ts';
 import type { LoadedStack } from './load-stack.ts';
@@ -17,13 +18,14 @@ import { EXAMPLE_SUFFIXES } from './supply-variables.ts';
 const CONFIGURATION = /\.(conf|cfg|toml|ya?ml|template|sh)$/;
 
 /**
- * Keeps the files that the stack names or bind-mounts, but no credentials and nothing in `.gitignore`. `keptFiles` come
- * from an earlier import, and always stay.
+ * Keeps the files that the stack names, bind-mounts or builds from, but no credentials and nothing in `.gitignore`.
+ * `keptFiles` come from an earlier import, and always stay.
  */
 export function usedFiles(
   project: Project,
   loaded: LoadedStack,
   hosts: readonly StartHost[],
+  builds: readonly Build[],
 ): { files: Files; leftOut: LeftOut } {
   const { keptFiles = new Map<string, string>() } = project;
   const mounts = [...usesBySource(loaded.specs, { hosts })]
@@ -62,13 +64,14 @@ export function usedFiles(
       leftOutTexts.set(key, writeDotEnv(unused));
       names.variables.push(...unused.map(([name]) => name));
     } else {
-      const reason =
-        readers.length === 0 ? 'unused' : isCredentialFile(key, text) ? 'credentials' : isIgnored(key) && 'ignored';
+      const isSource = builds.some((build) => key.startsWith(prefixOf(build)) || key === build.dockerfile);
+      const isUnused = readers.length === 0 && !isSource;
+      const reason = isUnused ? 'unused' : isCredentialFile(key, text) ? 'credentials' : isIgnored(key) && 'ignored';
       if (!reason || keptFiles.has(key)) files.set(key, text);
       else {
         names[reason].push(key);
         leftOutTexts.set(key, text);
-        if (reason !== 'unused') withheld.set(key, readers);
+        if (readers.length > 0) withheld.set(key, readers);
       }
     }
   }

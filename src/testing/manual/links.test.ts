@@ -67,6 +67,7 @@ test('the guides name only controls that the page has', () => {
     'students',
     'user-guide',
     'scenarios',
+    'my-app',
     'sharing',
     'presenting',
     'scorm',

@@ -1,4 +1,5 @@
 /** Decides whether to offer the failure test, which needs simulated services, permitted faults and a side panel. */
+import { retrying } from '../../lib/retry.ts';
 import { isPresenting } from '../state/activity/activity.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
@@ -19,4 +20,9 @@ export function canTestFailures(): boolean {
     !isComparisonFrame() &&
     embeddedPartsIn(location.search) === null
   );
+}
+
+/** Loads the failure test's code, and opens it. */
+export function showFailureTest(): void {
+  void retrying(() => import('./failure-test.ts')).then(({ openFailureTest }) => openFailureTest());
 }

@@ -1,7 +1,8 @@
 /** Connects the page's stores to the worker that `boot.ts` has started, and begins the first activity. */
 
 import { canAskWhatIf } from '../actions/can-ask-what-if.ts';
-import { applyRequestedView } from '../actions/requested-view.ts';
+import { showMyAppProject } from '../actions/my-app.ts';
+import { applyRequestedView, embeddedPartsIn } from '../actions/requested-view.ts';
 import { startSharing } from '../actions/share-link.ts';
 import { restoreAutoSpeed } from '../actions/time-control.ts';
 import { startFollowingLiveHost } from '../features/terminal/terminal-host.ts';
@@ -60,6 +61,7 @@ export function startPage(): void {
     forgetEditors();
     forgetPreviews();
     resetDockForNewCluster();
+    if (!isComparisonFrame() && embeddedPartsIn(location.search) === null) showMyAppProject();
   });
   if (!isComparisonFrame()) startFollowingLiveHost();
   if (scenarioFailure) openDialog('starts', scenarioFailure);

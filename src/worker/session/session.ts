@@ -61,6 +61,7 @@ type Handlers = {
 };
 
 const loadSheetCalls = () => requiredCode(() => import('./sheet-calls.ts'));
+const loadProjectCalls = () => requiredCode(() => import('./project-calls.ts'));
 const loadWorkspaceCalls = () => requiredCode(() => import('./workspace-calls.ts'));
 const loadRoutes = () => requiredCode(() => import('../../stacks/clients/proxied-routes.ts'));
 const loadPlaytests = () => requiredCode(() => import('./playtest-calls.ts'));
@@ -442,6 +443,8 @@ export class Session {
     'try-sheet': async (call) => (await loadPlaytests()).trySheet(this.#context, call),
     folder: async (call) => (await loadWorkspaceCalls()).readFolder(this.#context, call),
     'write-file': async (call) => (await loadWorkspaceCalls()).writeFile(this.#context, call),
+    'plan-project': async (call) => (await loadProjectCalls()).plan(this.#context, call),
+    'export-project': async (call) => (await loadProjectCalls()).exportFolder(this.#context, call),
     'examine-text': async (call) => (await loadWorkspaceCalls()).examineText(this.#context, call),
     'read-file': async (call) => (await loadSheetCalls()).readFile(this.#context, call),
     'save-file': async (call) => (await loadSheetCalls()).saveFile(this.#context, call),

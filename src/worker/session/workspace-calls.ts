@@ -11,7 +11,10 @@ import { type HostTerminal, withHome } from '../terminals/host-terminal.ts';
 import type { Handler, SessionContext } from './session-context.ts';
 
 /** A host that is powered off can still be read, so that a fault does not take the files out of the editor. */
-async function reach(session: SessionContext, host: string): Promise<{ terminal: HostTerminal; files: FileSystem }> {
+export async function reach(
+  session: SessionContext,
+  host: string,
+): Promise<{ terminal: HostTerminal; files: FileSystem }> {
   const { loaded } = session.current();
   const runner = await loaded.unlessReplaced(loaded.commands());
   const terminal = loaded.terminals?.open(host);

@@ -8,6 +8,7 @@ import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
 import { nameOf } from '../../shell/os/paths.ts';
 import { loginEnvironment } from '../../shell/shell.ts';
 import { requestOf } from '../../stacks/docker-output/request-of.ts';
+import { ownBuilds } from '../../stacks/import/deploy/own-code.ts';
 import { findStacks } from '../../stacks/import/find-stacks.ts';
 import { type LoadedStack, loadStack } from '../../stacks/import/load-stack.ts';
 import { type Project, readProject } from '../../stacks/import/project.ts';
@@ -66,8 +67,10 @@ function usedFilesOf({ start, inputs, files: disks = {} }: SavedWork): Files | n
 function stackUsage(request: ImportRequest, start: Start): { files: Files; services: string[] } | null {
   const found = loadedStack(start, request);
   if (!found) return null;
-  const { files } = usedFiles({ ...found.project, keptFiles: new Map() }, found.loaded, start.hosts);
-  return { files, services: [...found.loaded.stack.services.keys()] };
+  const { project, loaded } = found;
+  const builds = request.buildsCode ? ownBuilds(project.files, loaded.written, project.stackFiles[0]!) : [];
+  const { files } = usedFiles({ ...project, keptFiles: new Map() }, loaded, start.hosts, builds);
+  return { files, services: [...loaded.stack.services.keys()] };
 }
 
 /** Returns null if there is no stack, or Docker would refuse it. */

@@ -21,11 +21,12 @@ export function listFolder(
   disk: FileSystem,
   folder: string,
   wanted: string | null,
+  maxFiles = MAX_FILES,
 ): { files: Record<string, string>; stamp: string } {
   const names: string[] = [];
   const prefixes = [''];
   for (const prefix of prefixes) {
-    if (names.length >= MAX_FILES) break;
+    if (names.length >= maxFiles) break;
     const parent = resolvePath(folder, prefix);
     const own: string[] = [];
     for (const name of disk.list(parent) ?? [])
@@ -33,7 +34,7 @@ export function listFolder(
       else if (!isLeftOut(parent, name)) prefixes.push(`${prefix}${name}/`);
     names.push(...own.sort((a, b) => rankOf(a) - rankOf(b)).map((name) => prefix + name));
   }
-  const entries = [...new Set([...names.slice(0, MAX_FILES), ...(wanted === null ? [] : [wanted])])].flatMap((name) => {
+  const entries = [...new Set([...names.slice(0, maxFiles), ...(wanted === null ? [] : [wanted])])].flatMap((name) => {
     const path = resolvePath(folder, name);
     const text = disk.read(path);
     return text === null || text.includes('\0') ? [] : { name, text, at: disk.modifiedAt?.(path) };

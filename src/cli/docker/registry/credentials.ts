@@ -20,12 +20,15 @@ interface ConfigFile {
   currentContext?: string;
 }
 
-export function configDirectory({ env }: Process): string {
+/** What it takes to read the client's settings. */
+type Client = Pick<Process, 'env'> & { host: Pick<Process['host'], 'files'> };
+
+export function configDirectory({ env }: Client): string {
   return env.get('DOCKER_CONFIG') ?? `${env.get('HOME') ?? '/home/docker'}/.docker`;
 }
 
 /** Reads `config.json`. Invalid JSON counts as an empty file. */
-export function readConfigFile(process: Process): ConfigFile {
+export function readConfigFile(process: Client): ConfigFile {
   const text = process.host.files.read(`${configDirectory(process)}/config.json`);
   try {
     const value: unknown = JSON.parse(text ?? '{}');
@@ -47,7 +50,7 @@ export function serverKey(server: string): string {
   return name === '' || /^(index\.|registry-1\.)?docker\.io$/.test(name) ? HUB : name;
 }
 
-export function credentialsFor(process: Process, server: string): Credentials | null {
+export function credentialsFor(process: Client, server: string): Credentials | null {
   const entry = readConfigFile(process).auths?.[serverKey(server)];
   if (!entry?.auth) return null;
   const [username = '', ...rest] = decodeBase64Text(entry.auth).split(':');

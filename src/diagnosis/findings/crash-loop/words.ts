@@ -22,7 +22,7 @@ export const words: FindingTextBuilder<'crash-loop'> = ({ subject: { name: servi
   };
 };
 
-/** Adds advice about a dependency. A failed request need not be the reason for the exit, so the log stays too. */
+/** Adds advice about a dependency. A failed request need not be the reason for the exit, so the cause stays. */
 function dependencyAdvice(figures: FindingFigures['crash-loop']): Partial<Explanation> {
   const { unreached, isReached, regained = [], lacks, stillFailing } = figures;
   // Name the likeliest dependency: one that failed just before the exit and is still not reached, one without a running
@@ -31,6 +31,6 @@ function dependencyAdvice(figures: FindingFigures['crash-loop']): Partial<Explan
   if (!target) return {};
   return {
     details: target === unreached && t`Its request to ${target} had just failed.`,
-    remedy: t`First check that it can reach ${target}. If it still exits after that, read its whole log.`,
+    remedy: t`Check that it can reach ${target}, which needs a running task and a network in common.`,
   };
 }

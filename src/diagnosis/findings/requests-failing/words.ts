@@ -24,7 +24,7 @@ export const words: FindingTextBuilder<'requests-failing'> = ({ subject: { name:
     figures.reason === 'overloaded' ||
     figures.reason === 'name not found' ||
     detail?.code === 'firewall';
-  const ownRemedy = (): string => (stale ? staleRemedy(service) : failureRemedy(service, figures));
+  const ownRemedy = (): string => (stale ? staleRemedy(service) : failureRemedy(figures));
   return {
     symptom:
       from === null
@@ -58,17 +58,14 @@ function refusalText(refusal: ContainerRefusal): string {
   });
 }
 
-function failureRemedy(
-  service: string,
-  { reason, detail, refusal, isUnlearned, isByName }: FindingFigures['requests-failing'],
-): string {
+function failureRemedy({ reason, detail, refusal, isUnlearned, isByName }: FindingFigures['requests-failing']): string {
   if (refusal?.is === 'other-port' && isByName)
     return t`A published port does not apply to a call by service name. Call the port on which the program listens, and check that the image is the right one.`;
   if (refusal?.is === 'other-port')
     return t`Call the port on which the program listens, or make it the target port. Check that the image is the right one.`;
   if (refusal?.is === 'loopback') return t`Make the program listen on 0.0.0.0.`;
   if (refusal)
-    return t`Check the command and the log of the service that is called. Its program may still be starting.`;
+    return t`Its program may still be starting. Give the service a health check, so that it gets requests only once it is ready.`;
   if (reason === 'overloaded') return t`Give the service more CPU time, or make each request cheaper.`;
   if (isUnlearned)
     return t`Gossip carries that news, which can take a minute. If it lasts, check port 7946 between the nodes.`;
@@ -78,9 +75,7 @@ function failureRemedy(
     const { node } = detail;
     return t`Allow that traffic in the firewall of ${node}.`;
   }
-  return detail?.code === 'server-silent'
-    ? t`Read the log of ${service}. It may be waiting for another service.`
-    : t`The Network view shows where a request ends.`;
+  return detail?.code === 'server-silent' ? '' : t`The Network view shows where a request ends.`;
 }
 
 /** Returns the sentence on why requests fail: from `cause`, the finding behind them, or else from the drop itself. */

@@ -8,6 +8,5 @@ export const words: FindingTextBuilder<'server-errors'> = ({ subject: { name: se
     symptom: t`${service} answers clients on port ${port} with HTTP ${status}.`,
     cause: t`Their requests arrive, and the program reports an error that Swarm does not see.`,
     command: `docker service logs --tail 20 ${service}`,
-    remedy: t`Read the reply and the log of ${service}. Check its settings and the services that it calls.`,
   };
 };

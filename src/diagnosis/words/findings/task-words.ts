@@ -50,10 +50,16 @@ export function exitExplanation({ reason, log, node, error: message }: ExitFigur
         error ? t`Last error: “${error}”.` : t`Its log is empty, or its log driver keeps none.`;
       return {
         cause: log ? t`Its log says: “${log}”` : causeWithoutLog(),
-        remedy: UNKNOWN_NAME.test(log)
-          ? t`Check that a service has that name and a running task, and that both are on the same overlay network.`
-          : t`Read the whole log, then correct the service's command, environment or image.`,
+        remedy: remedyForLog(log),
       };
     }
   }
+}
+
+/** Returns no advice for a log line that we do not know. */
+function remedyForLog(log: string): string {
+  if (UNKNOWN_NAME.test(log))
+    return t`Check that a service has that name and a running task, and that both are on the same overlay network.`;
+  if (/superuser password is not specified/.test(log)) return t`Set the environment variable \`POSTGRES_PASSWORD\`.`;
+  return '';
 }

@@ -7,8 +7,12 @@ import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { type Observed, observe, type Sample, VARIABLES } from './sample-program.ts';
 
-/** `variables` has `PORT`. */
-export async function onRealNode(sample: Sample, variables: Record<string, string>): Promise<Observed> {
+/** `variables` has `PORT`. The steps begin once the output matches `ready`. */
+export async function onRealNode(
+  sample: Sample,
+  variables: Record<string, string>,
+  ready = /^ready$/m,
+): Promise<Observed> {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'swarmscope-node-')));
   for (const [name, text] of Object.entries(sample.files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
@@ -27,7 +31,7 @@ export async function onRealNode(sample: Sample, variables: Record<string, strin
   for (const stream of ['stdout', 'stderr'] as const)
     child[stream].setEncoding('utf8').on('data', (text) => {
       output[stream] += text.replaceAll(folder, '/app');
-      if (/^ready$/m.test(output.stdout)) isReady.resolve();
+      if (ready.test(output.stdout)) isReady.resolve();
     });
   try {
     return await observe(sample, {

@@ -7,12 +7,15 @@ import type { ImportRequest } from '../../../protocol/import.ts';
 import type { Start } from '../../../protocol/start.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { requestOf } from '../../../stacks/docker-output/request-of.ts';
+import { buildAndDeploy } from '../../actions/project.ts';
+import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { waitForCommandEnd } from '../../state/command-ends.ts';
 import { keepLowUntil } from '../../state/dock.ts';
 import { noteDeployment } from '../../state/failure-test.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { call, loadScenario } from '../../state/worker-client.ts';
+import { openWorkspace } from '../../state/workspace.ts';
 
 interface LastImport {
   /** Identifies the cluster that this import created. */
@@ -37,7 +40,7 @@ export const useLastImport = create<LastImport>()(() => ({
 export const markImportSeen = (): void => useLastImport.setState({ isUnseen: false });
 
 export const readPlan = async (request: ImportRequest): Promise<ImportPlan> =>
-  (await call({ call: 'read-import', ...request, plansClients: true })).plan;
+  (await call({ call: 'read-import', ...request, plansClients: true, buildsCode: true })).plan;
 
 /** Plans the import of a running stack again, with the saved edits to its files, and `rewritten` over those. */
 export async function readPlanAgain(
@@ -54,19 +57,22 @@ export async function readPlanAgain(
 
 /** Loads the plan's cluster and deploys its stack. `seenNotes` is null if the user has reviewed nothing. */
 export async function openPlan(
-  { start, command, notes, leftOut, web }: ImportPlan,
+  { start, command, isBuilt, notes, leftOut, web }: ImportPlan,
   seenNotes: readonly string[] | null,
   host?: string,
 ): Promise<void> {
   await loadScenario(start, { clients: web ? { web } : false });
-  if (command) {
+  const hasWorkspace = isBuilt || (start.imported !== undefined && seenNotes !== null && !isPhoneNow());
+  if (hasWorkspace) await openWorkspace({ host: start.hosts[0]!.name, folder: '~' });
+  if (isBuilt) void buildAndDeploy();
+  else if (command) {
     const deployment = waitForCommandEnd(start.hosts[0]!.name, command);
     noteDeployment(deployment);
     keepLowUntil(deployment);
     typeCommand(start.hosts[0]!.name, command);
   }
   const { sessionNumber, setView } = useCluster.getState();
-  if (start.imported) setView('application');
+  if (start.imported && !isBuilt) setView('application');
   const isUnseen = !seenNotes || notes.some((note) => !seenNotes.includes(note));
   useLastImport.setState({ sessionNumber, notes, host, isUnseen, spareFiles: leftOut?.texts ?? {} });
 }

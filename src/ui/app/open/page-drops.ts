@@ -30,15 +30,23 @@ function onPaste(event: ClipboardEvent): void {
 const isForPage = ({ dataTransfer, defaultPrevented }: DragEvent): boolean =>
   dataTransfer?.types.includes('Files') === true && !defaultPrevented && isAccepting();
 
+const hasFolder = ({ dataTransfer }: DragEvent): boolean =>
+  [...(dataTransfer?.items ?? [])].some((item) => item.webkitGetAsEntry()?.isDirectory);
+
+function onDrop(event: DragEvent): void {
+  if (!isForPage(event)) return;
+  event.preventDefault();
+  event.stopPropagation();
+  const dropped = listDroppedFiles(event.dataTransfer!);
+  void load().then(({ openFiles }) => openFiles(dropped));
+}
+
 export function listenToDrops(): void {
   addEventListener('paste', onPaste, true);
   addEventListener('dragover', (event) => {
     if (isForPage(event)) event.preventDefault();
   });
-  addEventListener('drop', (event) => {
-    if (!isForPage(event)) return;
-    event.preventDefault();
-    const dropped = listDroppedFiles(event.dataTransfer!);
-    void load().then(({ openFiles }) => openFiles(dropped));
-  });
+  addEventListener('drop', onDrop);
+  // The editor takes dropped files as text, and can do nothing with a folder.
+  addEventListener('drop', (event) => isIn(event, '[data-editor]') && hasFolder(event) && onDrop(event), true);
 }

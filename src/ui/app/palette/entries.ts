@@ -17,6 +17,7 @@ import { commandHost, type Effect, runEffects } from '../../actions/effects.ts';
 import { openFailureTest } from '../../actions/failure-test.ts';
 import { chooseLanguage, languageName, otherLanguages } from '../../actions/language.ts';
 import { linkEffects, partitionEffects, restoreEffects } from '../../actions/link-effects.ts';
+import { openMyApp } from '../../actions/my-app.ts';
 import { performAction } from '../../actions/perform.ts';
 import { seekTo, setBreakpoints, setSpeed, stepToNextEvent, togglePlaying } from '../../actions/time-control.ts';
 import { canStartOver, startOver, undoOrRedo, undoTarget } from '../../actions/undo.ts';
@@ -144,7 +145,10 @@ function pageEntries(): Entry[] {
   return [
     ...viewIds.map((id) => entry(t`View`, viewName(id), () => useCluster.getState().setView(id))),
     ...(hasCapability('scenarios')
-      ? [{ ...lessonEntry(FIRST_LESSON, t`Take the 10-minute intro`), keywords: KEYWORDS.intro }]
+      ? [
+          { ...lessonEntry(FIRST_LESSON, t`Take the 10-minute intro`), keywords: KEYWORDS.intro },
+          changing(entry(t`Learn`, t`Run my own app`, () => void openMyApp(), KEYWORDS.ownApp)),
+        ]
       : []),
     ...undoEntries(),
     timeEntry(t`Pause or play`, togglePlaying),

@@ -24,6 +24,7 @@ export const KEYWORDS = {
   open: t`import stack Compose my work autosave session lab sheet Markdown tutorial Play with Docker talk lesson assignment progress`,
   history: t`timeline events log branches bookmarks`,
   intro: t`take the tour`,
+  ownApp: t`your application code project Node.js Express build deploy workspace starter`,
   startOver: t`reset restart clear everything cluster again`,
   darkTheme: t`dark mode night appearance`,
   lightTheme: t`light mode day appearance`,

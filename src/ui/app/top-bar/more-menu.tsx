@@ -25,9 +25,8 @@ import {
   X,
 } from 'lucide-react';
 import { type JSX, useRef, useState } from 'react';
-import { retrying } from '../../../lib/retry.ts';
 import { canAskWhatIf } from '../../actions/can-ask-what-if.ts';
-import { canTestFailures } from '../../actions/can-test.ts';
+import { canTestFailures, showFailureTest } from '../../actions/can-test.ts';
 import { chooseLanguage, languageName, otherLanguages } from '../../actions/language.ts';
 import { canStartOver, startOver, undoOrRedo, undoTarget } from '../../actions/undo.ts';
 import { lazyWithRetry } from '../../components/lazy.tsx';
@@ -120,7 +119,7 @@ function sections(hasTeach: boolean, openSetting: (setting: Setting) => void): M
       isOpenButtonHidden && item(t`Open`, Upload, () => openDialog('open')),
       lacksBar && item(t`Share`, Share2, () => openDialog('share')),
       { ...item(t`Quorum and swarm settings`, Info, () => select('swarm:quorum')), disabled: !snapshot?.quorum },
-      canTestFailures() && item(t`Failure test`, FlaskConical, openFailureTest),
+      canTestFailures() && item(t`Failure test`, FlaskConical, showFailureTest),
       canStartOver() && item(t`Start over`, RotateCcw, () => void startOver()),
       canAskWhatIf() && item(t`What if…`, ChartScatter, () => openWhatIf()),
     ),
@@ -151,8 +150,4 @@ function captionSection(openOptions: () => void): MenuSection {
     hasStory && story?.phase.is === 'recap' && item(t`Dismiss the recap`, X, () => dismissRecaps(story.trigger)),
     hasStory && item(t`Caption options`, Captions, openOptions),
   );
-}
-
-function openFailureTest(): void {
-  void retrying(() => import('../../actions/failure-test.ts')).then((actions) => actions.openFailureTest());
 }

@@ -1,9 +1,10 @@
 /** The caption's fault controls: Kill the leader, and the menu of network faults. A node's card has its own faults. */
 
 import { t } from '@lingui/core/macro';
-import { Cable, ChartScatter, Power, Scissors, Zap } from 'lucide-react';
+import { Cable, ChartScatter, FlaskConical, Power, Scissors, Zap } from 'lucide-react';
 import type { JSX } from 'react';
 import { canAskWhatIf } from '../../actions/can-ask-what-if.ts';
+import { canTestFailures, showFailureTest } from '../../actions/can-test.ts';
 import { killLeader } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, type MenuItem } from '../../components/menu.tsx';
@@ -44,7 +45,11 @@ export function FaultsMenu(): JSX.Element | null {
       data-control="tools"
       aria-label={t`Faults`}
       placement="bottom end"
-      sections={() => [{ items: leaderItems() }, { items: networkItems() }, { items: whatIfItems() }]}
+      sections={() => [
+        { items: leaderItems() },
+        { items: networkItems() },
+        { items: [...testItems(), ...whatIfItems()] },
+      ]}
     >
       <span className="in-data-projected:hidden desktop:@max-[900px]:hidden">{t`Faults`}</span>
     </Menu>
@@ -56,6 +61,13 @@ function leaderItems(): MenuItem[] {
   if (!leader || useHiddenParts.getState().hidden.includes('faults')) return [];
   const description = <span translate="no">docker-machine kill {leader}</span>;
   return [{ label: t`Kill the leader`, description, icon: Power, onAction: killLeader }];
+}
+
+function testItems(): MenuItem[] {
+  const description = t`Try the loss of each node, and updates, on copies`;
+  return canTestFailures()
+    ? [{ label: t`Failure test`, description, icon: FlaskConical, onAction: showFailureTest }]
+    : [];
 }
 
 /** A fault from which the swarm does not recover has no recap to offer it. */

@@ -4,11 +4,12 @@ import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
 import { well } from '../../components/surfaces.ts';
 import { continueLesson } from '../../player/play/open-lesson.ts';
-import { coursePathOf } from '../../player/store/course.ts';
+import { coursePathOf, essentials } from '../../player/store/course.ts';
 import { lessonAfter, pathProgress } from '../../player/store/course-progress.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
 import { durationText } from '../../player/text/duration-text.ts';
 import { openDialog } from '../../state/dialog.ts';
+import { MyAppButton } from './course-map/my-app-button.tsx';
 import { completionText, PathProgress } from './course-map/path-progress.tsx';
 
 export function PathEnd({ lessonId }: { lessonId: string }): JSX.Element | null {
@@ -36,6 +37,7 @@ export function PathEnd({ lessonId }: { lessonId: string }): JSX.Element | null 
       >
         {next ? t`Next: ${title}` : t`Choose what comes next`}
       </Button>
+      {path === essentials && (!next || lessonId === path.lessons.at(-1)?.id) && <MyAppButton className="w-full" />}
     </div>
   );
 }

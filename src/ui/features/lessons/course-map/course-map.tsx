@@ -6,6 +6,7 @@ import { isPuzzle } from '../../../../course/outline.ts';
 import { essentials, tracks } from '../../../player/store/course.ts';
 import type { Progress } from '../../../player/store/progress.ts';
 import { ChapterList, IncidentList, LessonRow } from './chapter-list.tsx';
+import { MyAppButton } from './my-app-button.tsx';
 
 /** `children` stand beside the first heading. */
 export function CourseMap({ progress, children }: { progress: Progress; children: ReactNode }): JSX.Element {
@@ -23,6 +24,10 @@ export function CourseMap({ progress, children }: { progress: Progress; children
           <LessonRow key={lesson.id} lesson={lesson} progress={progress} isCard />
         ))}
       </ol>
+      <div className="mt-2 flex flex-wrap items-center gap-x-3 gap-y-1">
+        <MyAppButton />
+        <p className="text-t2">{t`Build a Node.js app, and make it survive failures.`}</p>
+      </div>
       <h3 className="mt-3 mb-1 text-prominent font-[650]">{t`Further lessons and exercises, all optional`}</h3>
       <div className="grid grid-cols-[repeat(auto-fit,minmax(210px,1fr))] gap-x-6">
         {tracks.map(({ title, chapters, lessons }) => {

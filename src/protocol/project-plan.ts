@@ -1,0 +1,27 @@
+/** What Build and deploy does with the workspace's folder. */
+
+/** Something that the project lacks, and how to supply it. */
+export interface ProjectNeed {
+  text: string;
+  /** A command that supplies it. */
+  command?: string;
+  /** The texts that supply it, by their names in the folder, and the label of the button that writes them. */
+  edit?: { label: string; files: Readonly<Record<string, string>> };
+  /** The commands may still be what the user wants. */
+  isOptional?: true;
+}
+
+export interface ProjectPlan {
+  /** Each runs only if the one before has succeeded. */
+  commands: readonly string[];
+  need?: ProjectNeed;
+}
+
+/** A project as it leaves for real hosts. */
+export interface ProjectExport {
+  name: string;
+  /** The folder's files, and instructions for the deployment. */
+  files: Readonly<Record<string, string>>;
+  /** They run in the folder, on a manager. */
+  commands: readonly string[];
+}

@@ -1,0 +1,89 @@
+// @module-tag slow
+import { expect, test } from 'vitest';
+import { notesFiles } from '../../../content/examples/notes.ts';
+import { connect } from '../../saved-work/page-calls.ts';
+import { projectUser } from './project-user.ts';
+
+const program = (text = 'Hello') => `require('http').createServer((_, res) => res.end('${text}')).listen(4000);\n`;
+const Dockerfile = 'FROM node:26-alpine\nCOPY server.js .\nCMD ["node", "server.js"]\n';
+const stack = (lines) =>
+  `services:\n  web:\n    ports: ["8080:4000"]\n${lines.map((line) => `    ${line}\n`).join('')}`;
+
+test('the starter works at once, and an edit arrives as an update of its application alone', async () => {
+  const user = await projectUser('my-app', '/notes');
+  expect(await user.plan()).toEqual({
+    commands: [
+      'cd ~/notes',
+      'docker build -t 127.0.0.1:5000/notes:v1 .',
+      'docker push 127.0.0.1:5000/notes:v1',
+      'docker stack deploy -c stack.yml notes',
+    ],
+  });
+  await user.deploy();
+  await user.run('curl -s -d text=tea node2:8080');
+  await user.write({ 'app.js': notesFiles['notes/app.js'].replace('My notes', 'Shopping') });
+  await user.deploy();
+  expect(await user.run('curl -s node3:8080')).toMatch(/Shopping.*tea/s);
+  await user.deploy();
+  expect(await user.run('docker stack ps --format {{.Name}} notes')).toMatch(/^(notes_app.1\n){2}notes_db.1$/);
+});
+
+test.each([
+  ['only a program', {}, [/has none/, /none runs on port 5000/]],
+  ['a build without an image', { Dockerfile, 'compose.yaml': stack(['build: .']) }, [/cannot pull/, /none runs/]],
+  [
+    'a plain image name',
+    { Dockerfile, 'stack.yml': stack(['image: shop']) },
+    [/Nothing is built/, /5000\/shop\./, /none runs/],
+  ],
+  ['an image on Docker Hub', { Dockerfile, 'stack.yml': stack(['image: ann/shop', 'build: .']) }, [/needs a login/]],
+  [
+    'a file from Windows, and no Dockerfile',
+    { 'stack.yml': `\ufeff${stack(['image: localhost:5001/shop', 'build: .']).replaceAll('\n', '\r\n')}` },
+    [/port 5001/, /built from Dockerfile/],
+  ],
+])('the offers lead to a running program from %s', async (_, files, offers) => {
+  const user = await projectUser('1+2', '/My-shop', { 'server.js': program(), ...files });
+  expect(await user.deploy()).toEqual(offers.map((offer) => expect.stringMatching(offer)));
+  await user.run('docker service scale -d $(docker stack services -q my-shop)=3 && sleep 20');
+  expect(await user.run('docker stack services my-shop')).toContain('3/3');
+  await user.write({ 'server.js': program('Changed') });
+  expect(await user.deploy()).toEqual([]);
+  expect(await user.run('sleep 30; curl -s node3:8080')).toBe('Changed');
+});
+
+test('a stack file alone is only deployed, under the name that it has got, and an invalid one is left to Docker', async () => {
+  const user = await projectUser('1+2', '/site', { 'stack.yml': stack(['image: nginx']) });
+  expect(await user.plan()).toEqual({ commands: ['cd ~/site', 'docker stack deploy -c stack.yml site'] });
+  await user.run('docker stack deploy -c stack.yml live');
+  await user.write({ 'stack.yml': stack(['image: nginx', 'replicas: 2']) });
+  expect(await user.plan()).toEqual({ commands: ['cd ~/site', 'docker stack deploy -c stack.yml live'] });
+});
+
+test('the export has the commands for real hosts, and names the lines that only fit the simulation', async () => {
+  const user = await projectUser('my-app', '/notes');
+  const pinned = notesFiles['notes/stack.yml'].replace(
+    'replicas: 1',
+    'placement: { constraints: [node.hostname == node3] }',
+  );
+  await user.write({ 'stack.yml': pinned, 'DEPLOY.md': 'mine' });
+  const { files, commands } = (await user.exported()).project;
+  expect(files).toMatchObject({ 'stack.yml': pinned, 'DEPLOY.md': 'mine' });
+  expect(commands.map((command) => command.split(' ')[1])).toEqual(['service', 'build', 'push', 'stack']);
+  expect(files['DEPLOY2.md']).toContain('- stack.yml:10: `placement');
+});
+
+test.each([
+  ['no stack file', {}],
+  [
+    'a build without an image, and a variable',
+    { Dockerfile, 'compose.yaml': stack(['build: .', 'environment: [A=$A]']) },
+  ],
+])('a dropped application with %s runs its own code, without its credentials', async (_, more) => {
+  const files = { 'server.js': program(), '.gitignore': 'notes.txt\n', 'notes.txt': 'mine', id_rsa: 'key', ...more };
+  const { plan } = await connect()({ call: 'read-import', name: 'shop', files, onlyUsed: true, buildsCode: true });
+  expect(plan).toMatchObject({ isBuilt: true, leftOut: { ignored: ['notes.txt'], credentials: ['id_rsa'] } });
+  const user = await projectUser(plan.start, '');
+  expect(await user.deploy()).toEqual([]);
+  expect(await user.run('curl -s node3:8080')).toBe('Hello');
+});

@@ -1,0 +1,104 @@
+/** Build and deploy and Download project, which act on the workspace's folder. */
+import { t } from '@lingui/core/macro';
+import { create } from 'zustand';
+import { retrying } from '../../lib/retry.ts';
+import type { ProjectExport, ProjectNeed } from '../../protocol/project-plan.ts';
+import { downloadBlob } from '../components/download.ts';
+import { onNewSession } from '../state/cluster-store.ts';
+import { waitForCommandEnd } from '../state/command-ends.ts';
+import { keepLowUntil, showTerminal } from '../state/dock.ts';
+import { endEditors } from '../state/open-editors.ts';
+import { typeCommand } from '../state/terminal-sessions.ts';
+import { call } from '../state/worker-client.ts';
+import { chooseFile, replaceText, saveAllFiles, setStatus, useWorkspace } from '../state/workspace.ts';
+
+interface DeploymentState {
+  isRunning: boolean;
+  /** What has stopped the last attempt before its first command. */
+  need: ProjectNeed | null;
+  /** The texts of the optional needs that the user has passed over. */
+  skipped: readonly string[];
+}
+
+const IDLE: DeploymentState = { isRunning: false, need: null, skipped: [] };
+
+export const useDeployment = create<DeploymentState>()(() => IDLE);
+const { getState: get, setState: set } = useDeployment;
+
+onNewSession(() => set(IDLE));
+
+export const dismissNeed = (): void => set({ need: null });
+
+function place(): { host: string; folder: string; file?: string } {
+  const { host, folder, file } = useWorkspace.getState();
+  return { host, folder, ...(file !== null && { file }) };
+}
+
+/** Types the commands one by one. Resolves to false as soon as one has failed. */
+async function typeAll(host: string, commands: readonly string[]): Promise<boolean> {
+  endEditors(host);
+  showTerminal(host);
+  for (const command of commands) {
+    const end = waitForCommandEnd(host, command);
+    keepLowUntil(end);
+    typeCommand(host, command);
+    if ((await end) === 0) continue;
+    const name = /docker( stack| service)? \w+/.exec(command)?.[0] ?? command;
+    setStatus(t`${name} failed. The terminal says why.`);
+    return false;
+  }
+  return true;
+}
+
+/** Saves, and runs `first` and then the folder's commands. Resolves to true if the stack has been deployed. */
+export async function buildAndDeploy(first: readonly string[] = []): Promise<boolean> {
+  if (get().isRunning) return false;
+  const wanted = place();
+  set({ isRunning: true, need: null });
+  setStatus('');
+  try {
+    if ((await saveAllFiles()) !== null) return false;
+    if (first.length > 0 && !(await typeAll(wanted.host, first))) return false;
+    const { commands, need } = (await call({ call: 'plan-project', ...wanted })).plan;
+    if (!need || get().skipped.includes(need.text)) return await typeAll(wanted.host, commands);
+    set({ need });
+  } catch (error) {
+    setStatus((error as Error).message);
+  } finally {
+    set({ isRunning: false });
+  }
+  return false;
+}
+
+/** Runs a need's command and goes on. An edit is only put into the editor, for the user to read first. */
+export function supplyNeed({ command, edit }: ProjectNeed): void {
+  if (command) return void buildAndDeploy([command]);
+  const files = Object.entries(edit!.files);
+  for (const [file, text] of files) replaceText(file, text);
+  chooseFile(files[0]![0]);
+  dismissNeed();
+}
+
+export function skipNeed({ text }: ProjectNeed): void {
+  set({ skipped: [...get().skipped, text] });
+  void buildAndDeploy();
+}
+
+/** Saves, and returns the folder with the commands for real hosts. Rejects if a file cannot be saved. */
+export async function exportedProject(): Promise<ProjectExport> {
+  const failure = await saveAllFiles();
+  if (failure !== null) throw new Error(failure);
+  return (await call({ call: 'export-project', ...place() })).project;
+}
+
+export async function downloadProject(): Promise<void> {
+  try {
+    const [project, { zipProject }] = await Promise.all([
+      exportedProject(),
+      retrying(() => import('./project-zip.ts')),
+    ]);
+    downloadBlob(`${project.name}.zip`, new Blob([zipProject(project)], { type: 'application/zip' }));
+  } catch (error) {
+    setStatus((error as Error).message);
+  }
+}

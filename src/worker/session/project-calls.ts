@@ -1,0 +1,68 @@
+/** Answers the calls behind Build and deploy and Download project. */
+import { credentialsFor } from '../../cli/docker/registry/credentials.ts';
+import { FILE_SERVER } from '../../content/scenarios/my-app.ts';
+import { isWithin } from '../../protocol/host-files.ts';
+import { resolvePath } from '../../shell/os/paths.ts';
+import type { FileSystem } from '../../shell/process.ts';
+import { HOME } from '../../shell/shell.ts';
+import { exportProject } from '../../stacks/import/deploy/export-project.ts';
+import type { Folder, StackSource } from '../../stacks/import/deploy/folder-stack.ts';
+import { planProject } from '../../stacks/import/deploy/plan-project.ts';
+import { importedSource } from '../../stacks/import/scenario-for-stack.ts';
+import { listFolder } from '../terminals/folder-listing.ts';
+import type { Handler, SessionContext } from './session-context.ts';
+import { reach } from './workspace-calls.ts';
+
+interface Place {
+  host: string;
+  folder: string;
+  file?: string | undefined;
+}
+
+async function read(session: SessionContext, { host, folder: path, file }: Place) {
+  const { terminal, files: disk } = await reach(session, host);
+  const { start, travel } = session.current().loaded;
+  const snapshot = travel.shown.snapshot();
+  const { cwd = HOME, env = new Map<string, string>() } = terminal.shell ?? {};
+  const imported = start.imported && path === HOME ? [importedSource(start)] : [];
+  const last = snapshot.commands?.file;
+  const deployed = last?.host === host ? deployedFrom(disk, path, last.stack, last.paths) : [];
+  const folder: Folder = {
+    path,
+    files: new Map(Object.entries(listFolder(disk, path, null, Infinity).files)),
+    shown: file ?? null,
+    lookup: (name) => env.get(name),
+    known: [...imported, ...deployed],
+  };
+  return { folder, start, snapshot, cwd, client: { env, host: { files: disk } }, isImported: imported.length > 0 };
+}
+
+/** A deployment's paths are as they were typed: in this folder, in the home folder, or in one named after the stack. */
+function deployedFrom(disk: FileSystem, folder: string, name: string, paths: readonly string[]): StackSource[] {
+  const bases = [resolvePath(HOME, name), folder, HOME];
+  const found = paths.map((path) =>
+    bases.map((base) => resolvePath(base, path)).find((one) => disk.read(one) !== null),
+  );
+  const stackFiles = found.flatMap((path) => (path && isWithin(path, folder) ? path.slice(folder.length + 1) : []));
+  return stackFiles.length === paths.length ? [{ name, stackFiles }] : [];
+}
+
+export const plan: Handler<'plan-project'> = async (session, place) => {
+  const { folder, start, snapshot, cwd, client, isImported } = await read(session, place);
+  return {
+    plan: planProject(folder, {
+      host: place.host,
+      cwd,
+      ports: snapshot.services.flatMap(({ ports }) => ports.map(({ published }) => published)),
+      fileServer: start.provisions?.fileServers?.find((server) => server === FILE_SERVER),
+      isImported,
+      isLoggedIn: (domain) => credentialsFor(client, domain) !== null,
+    }),
+  };
+};
+
+export const exportFolder: Handler<'export-project'> = async (session, place) => {
+  const { folder, snapshot } = await read(session, place);
+  const simulated = [...snapshot.machines.flatMap(({ name, address }) => [name, address]), FILE_SERVER];
+  return { project: exportProject(folder, simulated) };
+};
