@@ -57,7 +57,7 @@ export default function NewClusterDialog(): JSX.Element {
           <p className="text-t2">{t`Choose a scenario. It replaces the cluster that is running now.`}</p>
           <Button onClick={() => openDialog('open')}>{t`Open your own stack or cluster`}</Button>
         </div>
-        <ul aria-label={t`Scenarios`} className="grid grid-cols-2 gap-2 sm:grid-cols-4 lg:grid-cols-6">
+        <ul aria-label={t`Scenarios`} className="grid grid-cols-2 gap-2 sm:grid-cols-4 lg:grid-cols-7">
           {scenarios.map((start) => (
             <li key={start.name}>
               <PictureCard
