@@ -224,7 +224,7 @@ for (const isScripted of [false, true])
 test('at the limit of its history, a cluster starts over with its files @long', async ({ swarm, page }) => {
   await begin(swarm, './?start=1+0');
   await swarm.run('node1', 'echo remember > note.txt');
-  const { file } = await page.evaluate(() => window.swarmscope.share());
+  const { file } = await page.evaluate(() => window.swarmscope.share({ include: ['note.txt'] }));
   const session = JSON.parse(file);
   const filler = { kind: 'abandon', at: session.at, after: session.executed };
   session.inputs.push(...Array(49_990).fill(filler));

@@ -52,8 +52,21 @@ export interface LeftOut {
 
 /** A private value, and what becomes of it when it is shared. A `setting` is a label, an option or any other field. */
 export interface SharedItem {
-  kind: 'variable' | 'secret' | 'file' | 'argument' | 'check' | 'image' | 'line' | 'setting';
-  /** That of the variable, secret, file or setting, or of the service whose argument or health check it is. */
+  kind:
+    | 'variable'
+    | 'secret'
+    | 'user'
+    | 'password'
+    | 'file'
+    | 'argument'
+    | 'check'
+    | 'input'
+    | 'image'
+    | 'word'
+    | 'line'
+    | 'comment'
+    | 'setting';
+  /** That of the variable, secret, file or setting, of the service with the argument or health check, or of a login's server. */
   name: string;
   is: 'kept' | 'replaced';
   /** It changes with the text. */

@@ -58,6 +58,8 @@ export interface ReplayReport {
    */
   match: 'exact' | 'same' | 'unverified' | 'different';
   differences: ReplayDifference[];
+  /** The needed values that the sender has kept private: a file's name, or an empty text for any other value. */
+  withheld?: readonly string[];
 }
 
 export interface ReplayProgress {

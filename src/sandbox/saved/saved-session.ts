@@ -45,6 +45,8 @@ export interface SavedSession extends SavedRun, SharedScreen {
   /** The view that the page showed. */
   [SAVED_VIEW_KEY]?: string;
   followed?: FollowedPlace;
+  /** See `ReplayReport.withheld`. */
+  withheld?: readonly string[];
   /** The shells' files by host. They never depend on the replay. */
   files?: Record<string, MemoryFilesData>;
   /** All branches in order of their ids, if there are several. */

@@ -55,6 +55,7 @@ export const sessionSchema = v.object({
   ...run,
   start: startSchema,
   earlier: v.optional(earlier),
+  withheld: v.optional(texts),
   branches: v.optional(v.array(v.unknown())),
   branch: v.optional(v.pipe(count(), v.minValue(1))),
   ...screenSchema.entries,

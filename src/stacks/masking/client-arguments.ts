@@ -1,5 +1,5 @@
 /** Says which words of a `docker` or `curl` command are values, as they are in the request that it sends. */
-import { LOGIN, mapLogin, type Place, type Rewrite, settingPlace, splitSetting } from './place.ts';
+import { loginPlace, mapHost, mapLogin, type Place, type Rewrite, settingPlace, splitSetting } from './place.ts';
 
 /** Rewrites the text of one word. */
 export type WordMap = (word: string, rewrite: Rewrite) => string;
@@ -44,7 +44,7 @@ const DOCKER_FLAGS: readonly (readonly [flag: RegExp, map: WordMap])[] = [
   [/^--health-cmd$/, asValue('health check', 'check')],
   [/^--(entrypoint|args)$/, asArguments],
   [/^--image$/, whole({ kind: 'image' })],
-  [/^--password$/, whole(LOGIN)],
+  [/^--password$/, whole(loginPlace('password', 'docker login'))],
   [/^--token$/, whole({ kind: 'secret', holder: { kind: 'secret', name: 'JoinToken' } })],
 ];
 /** The flags without an argument, of the commands that take an image or a container. */
@@ -59,7 +59,8 @@ export function dockerArguments(words: readonly string[]): (WordMap | undefined)
   const takesCommand = (): boolean =>
     takesImage() || /^((container |compose )?exec|compose run)$/.test(command.join(' '));
   const mapOf = (flag: string): WordMap | undefined => {
-    if (command[0] === 'login' && flag === '-p') return whole(LOGIN);
+    if (command[0] === 'login' && flag === '-p') return whole(loginPlace('password', 'docker login'));
+    if (command[0] === 'login' && /^(-u|--username)$/.test(flag)) return whole(loginPlace('user', 'docker login'));
     return command[0] === 'node' ? undefined : DOCKER_FLAGS.find(([pattern]) => pattern.test(flag))?.[1];
   };
   for (let at = 0; at < words.length; at++) {
@@ -84,19 +85,24 @@ export function dockerArguments(words: readonly string[]): (WordMap | undefined)
 
 const asHeader: WordMap = (word, rewrite) => {
   const [, start = '', name = 'header', value = word] = /^(([\w-]+):\s*)(.*)$/s.exec(word) ?? [];
-  return /^(host|accept|content-type)$/i.test(name) ? word : start + asValue(name, 'setting')(value, rewrite);
+  if (/^host$/i.test(name)) return start + mapHost(value, rewrite);
+  return /^(accept|content-type)$/i.test(name) ? word : start + asValue(name, 'setting')(value, rewrite);
 };
 
-/** The host and port are names. */
 const asUrl: WordMap = (word, rewrite) => {
   const [, scheme = '', login, host, path] = /^(\w+:\/\/)?(?:([^/]*)@)?([^/?]*)(.*)$/s.exec(word)!;
   const shownLogin = login === undefined ? '' : `${mapLogin(login, rewrite)}@`;
   const shownPath = asValue(`GET ${host}`, 'setting')(path!, rewrite);
-  return scheme + shownLogin + host + (shownPath === path || shownPath.startsWith('/') ? shownPath : `/${shownPath}`);
+  return (
+    scheme +
+    shownLogin +
+    mapHost(host!, rewrite) +
+    (shownPath === path || shownPath.startsWith('/') ? shownPath : `/${shownPath}`)
+  );
 };
 
 const CURL_FLAGS: readonly (readonly [flag: RegExp, map: WordMap | null])[] = [
-  [/^(-[a-zA-Z]*u|--(proxy-)?user)$/, mapLogin],
+  [/^(-[a-zA-Z]*u|--(proxy-)?user)$/, (word, rewrite) => mapLogin(word, rewrite)],
   [/^(-[a-zA-Z]*H|--header)$/, asHeader],
   [
     /^(-[a-zA-Z]*[dFbAe]|--(data[a-z-]*|json|form[a-z-]*|cookie|oauth2-bearer|post-data|password))$/,

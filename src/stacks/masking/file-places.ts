@@ -77,7 +77,7 @@ export class ProjectFiles {
 const loginsSchema = v.strictObject({ auths: v.record(v.string(), v.strictObject({ auth: v.string() })) });
 
 const mapLogins = (text: string, rewrite: Rewrite): string =>
-  text.replace(/(?<="auth":\s*")[^"]*/g, (encoded) => mapEncodedLogin(encoded, rewrite));
+  text.replace(/(?<="auth":\s*")[^"]*/g, (encoded) => mapEncodedLogin(encoded, rewrite, 'docker login'));
 
 /** An override file need not have services. */
 function isStack(path: string, text: string): boolean {

@@ -5,7 +5,19 @@ import { type Fields, fieldsOf } from '../../protocol/fields-of.ts';
 import { isRecord } from '../../protocol/is-record.ts';
 import * as known from './known-fields.ts';
 import { successfulLines } from './line-outcomes.ts';
-import { LOGIN, mapEncodedLogin, type Place, type Rewrite, settingPlace, splitSetting } from './place.ts';
+import { missingNamesIn } from './missing-names.ts';
+import {
+  INPUT,
+  loginPlace,
+  mapEncodedLogin,
+  mapHost,
+  type Place,
+  REFERENCE,
+  type Rewrite,
+  SILENT_INPUT,
+  settingPlace,
+  splitSetting,
+} from './place.ts';
 
 export interface Reading {
   /** The objects are those of a real swarm, where a config is as hidden as a secret. */
@@ -27,6 +39,7 @@ interface Around {
 
 const NAME: Place = { kind: 'name' };
 const IMAGE_IN_PATH = /(?<=^\/(?:distribution|images)\/).+(?=\/(?:json|push|tag|history)$)/;
+const OBJECT_IN_PATH = /(?<=^\/(?:services|nodes|tasks|networks|secrets|configs|containers|volumes|plugins)\/)[^/]+/;
 const REMOTE_LOGIN = /^(docker-machine )?ssh( -\S+)* \S+\s*$/;
 const HEALTH_FORMS = ['CMD', 'CMD-SHELL', 'NONE'];
 
@@ -44,6 +57,7 @@ class Walk {
   readonly #successful = new Set<unknown>();
   /** The numbers of the lines that log in to a host. Their keys are the lines that follow, which have notes of their own. */
   readonly #logins = new Set<unknown>();
+  readonly #missing = new Set<string>();
 
   constructor(rewrite: Rewrite, reading: Reading) {
     this.#rewrite = rewrite;
@@ -102,6 +116,13 @@ class Walk {
     // The output of `docker inspect` that was imported.
     if (key === 'text' && !('kind' in parent)) return this.#json(text, around, unclassified('pasted text'));
     if (key === 'value' && typeof parent.id === 'string') return this.#assumed(parent.id, text) as string;
+    const isCalled =
+      (key === 'host' && 'protocol' in parent) || key === 'serverName' || (key === 'name' && parent.kind === 'look-up');
+    if (isCalled) return mapHost(text, this.#rewrite);
+    const object = key === 'path' && !('protocol' in parent) ? OBJECT_IN_PATH.exec(text)?.[0] : undefined;
+    if (object !== undefined && this.#missing.has(object))
+      return text.replace(OBJECT_IN_PATH, () => this.#rewrite(object, REFERENCE));
+    if (known.REFERENCES.has(key) && this.#missing.has(text)) return this.#rewrite(text, REFERENCE);
     if (key === 'path' && !('protocol' in parent))
       text = text.replace(IMAGE_IN_PATH, (image) => this.#rewrite(image, { kind: 'image' }));
     if (key === 'stdin') return this.#logins.has(parent.line) ? '' : this.#keys(text, parent);
@@ -116,7 +137,8 @@ class Walk {
   }
 
   #placeOf(key: string, parent: Fields, { path, owner }: Around): Place {
-    if (known.SECRETS.has(key)) return path.startsWith('/swarm') ? secretNamed(key) : LOGIN;
+    if (known.SECRETS.has(key) && /^[A-Z]/.test(key)) return secretNamed(key);
+    if (known.SECRETS.has(key)) return loginPlace(key === 'username' ? 'user' : 'password', registryOf(parent));
     if (known.ECHOES.has(key) || (key === 'name' && 'at' in parent)) return { kind: 'echo' };
     if (known.OWN_NAMES.has(key) || (/^(name|address)$/.test(key) && ('address' in parent || 'image' in parent)))
       return { kind: 'own-name' };
@@ -155,7 +177,7 @@ class Walk {
         };
       // A lesson's move and a sheet's correction are written to succeed.
       case 'text':
-        return parent.kind === 'command' ? { kind: 'line', isSuccessful: true } : unclassified('input');
+        return parent.kind === 'command' ? { kind: 'line', isSuccessful: true } : INPUT;
       // What if has run these on copies.
       case 'commands':
       case 'setup':
@@ -176,6 +198,7 @@ class Walk {
   }
 
   #inputs(inputs: readonly unknown[], around: Around): unknown[] {
+    for (const word of missingNamesIn(inputs)) this.#missing.add(word);
     for (const line of successfulLines(inputs)) this.#successful.add(line);
     const mapped: unknown[] = [];
     // A terminal sends single keys, so a program's input is a value line by line.
@@ -183,7 +206,7 @@ class Walk {
     const close = (id: unknown): void => {
       const indices = open.get(id) ?? [];
       const line = indices.map((index) => fieldsOf(inputs[index]).text).join('');
-      const masked = line && this.#rewrite(line, unclassified('input'));
+      const masked = line && this.#rewrite(line, INPUT);
       if (masked !== line)
         for (const index of indices)
           mapped[index] = { ...fieldsOf(inputs[index]), text: index === indices.at(-1) ? masked : '' };
@@ -205,8 +228,7 @@ class Walk {
   #keys(text: string, { silentLines }: Fields): string {
     let line = 0;
     return text.replace(/[^\r\n\x03\x04]+|\n/g, (keys) => {
-      if (keys !== '\n')
-        return this.#rewrite(keys, [silentLines].flat().includes(line) ? LOGIN : unclassified('input'));
+      if (keys !== '\n') return this.#rewrite(keys, [silentLines].flat().includes(line) ? SILENT_INPUT : INPUT);
       line++;
       return keys;
     });
@@ -251,13 +273,19 @@ class Walk {
   }
 
   #header(name: string, value: unknown, around: Around): unknown {
+    if (/^host$/i.test(name) && typeof value === 'string') return mapHost(value, this.#rewrite);
     if (known.CLIENT_HEADERS.has(name.toLowerCase())) return this.#all(value, { kind: 'echo' });
     if (typeof value === 'string' && /^authorization$/i.test(name) && value.startsWith('Basic '))
-      return `Basic ${mapEncodedLogin(value.slice('Basic '.length), this.#rewrite)}`;
+      return `Basic ${mapEncodedLogin(value.slice('Basic '.length), this.#rewrite, around.owner)}`;
     if (typeof value !== 'string' || !/^X-Registry-(Auth|Config)$/i.test(name))
       return this.#all(value, unclassified(name));
     const json = decodeBase64Text(value.replaceAll('-', '+').replaceAll('_', '/'));
-    const masked = this.#json(json, around, LOGIN, /Auth$/i.test(name) ? 'body' : 'Containers');
+    const masked = this.#json(
+      json,
+      around,
+      loginPlace('password', 'docker login'),
+      /Auth$/i.test(name) ? 'body' : 'Containers',
+    );
     return masked === json ? value : encodeBase64(utf8Bytes(masked)).replaceAll('+', '-').replaceAll('/', '_');
   }
 
@@ -304,16 +332,18 @@ class Walk {
 }
 
 const unclassified = (name: string): Place => ({ kind: 'value', holder: { kind: 'setting', name } });
+const registryOf = ({ serveraddress }: Fields): string =>
+  String(serveraddress || 'docker login').replace(/^https?:\/\/|\/.*/g, '');
 const secretNamed = (name: string): Place => ({ kind: 'secret', holder: { kind: 'secret', name } });
 
 function surroundingsOf(fields: Fields, key: string, around: Around): Around {
   const { method, path, protocol, query, Name, Image, Data } = fields;
   if (key === 'hosts' || ['Availability', 'Role', 'Description'].some((field) => field in fields))
     return { ...around, isOfNode: true };
-  if (typeof protocol === 'string') return { ...around, owner: String(fields.host ?? '') };
+  if (typeof protocol === 'string') return { ...around, owner: String(fields.host ?? '').replace(/:\d+$/, '') };
   if (typeof method === 'string' && typeof path === 'string')
-    return { path, owner: String(fieldsOf(query).name ?? '') };
+    return { path, owner: path.endsWith('/exec') ? 'docker exec' : String(fieldsOf(query).name ?? '') };
   if (typeof Name === 'string' && (key === 'body' || key === 'Spec' || Data !== undefined))
     return { ...around, owner: Name };
-  return around.owner === '' && typeof Image === 'string' ? { ...around, owner: 'container' } : around;
+  return around.owner === '' && typeof Image === 'string' ? { ...around, owner: 'docker run' } : around;
 }

@@ -14,7 +14,7 @@ export const PLAIN_FIELDS = setOf(`
   version dockerfile force tail since until stdout stderr stream follow timestamps details all size signal condition
   platform rm forcerm nocache pull q quiet networkmode pause rollback registryAuthFrom insertDefaults verbose scope
   rotateWorkerToken rotateManagerToken rotateManagerUnlockKey noOverwriteDirNonDir copyUIDGID noprune logs v h w
-  limit digests manifests type detachKeys one-shot shared-size serveraddress time earlier
+  limit digests manifests type detachKeys one-shot shared-size serveraddress time earlier keptId withheld
 
   Spec PreviousSpec TaskTemplate ContainerSpec HostConfig NetworkingConfig Config Mounts BindOptions VolumeOptions
   TmpfsOptions ImageOptions DriverConfig Driver LogDriver LogConfig Healthcheck HealthCheck Secrets Configs File
@@ -50,13 +50,16 @@ export const SEALED_FIELDS = setOf(`
 /** The keys of these are names, and their values are classified by themselves. */
 export const BY_NAME = setOf('EndpointsConfig Containers HostFiles');
 
-export const OWN_NAMES = setOf('Name Hostname Aliases Target username');
+export const OWN_NAMES = setOf('Name Hostname Aliases Target');
+
+/** These refer to an object by its name. */
+export const REFERENCES = setOf('Target NetworkMode SecretName ConfigName Container container service');
 
 /** Programs, or the user's prose, that may quote a value. */
 export const ECHOES = setOf('Message Err Error Warning Warnings message title answer wrong left right filters echoes');
 
 export const SECRETS = setOf(
-  'password identitytoken registrytoken auth SigningCAKey JoinToken UnlockKey Worker Manager',
+  'username password identitytoken registrytoken auth SigningCAKey JoinToken UnlockKey Worker Manager',
 );
 export const ARGUMENTS = setOf('Command Args Entrypoint Cmd Test');
 export const VARIABLES = setOf('Env buildargs');
@@ -67,7 +70,7 @@ export const EVENT_ATTRIBUTES = setOf('name image container execID driver type e
 
 /** A client writes these headers itself. */
 export const CLIENT_HEADERS = setOf(`
-  accept accept-encoding accept-language cache-control connection content-length content-type host upgrade user-agent size
+  accept accept-encoding accept-language cache-control connection content-length content-type upgrade user-agent size
 `);
 
 /** As `PLAIN_FIELDS`, for stack files. */

@@ -6,7 +6,16 @@ import { type Command, forEachChild, type Redirection, type SyntaxNode, type Wor
 import { parseShell } from '../../lib/shell/syntax.ts';
 import { quoteForTrace } from '../../lib/text/quoting.ts';
 import { asSetting, dockerArguments, httpArguments, type WordMap } from './client-arguments.ts';
-import { type Edit, LOGIN, type Place, type Rewrite, respelled, settingPlace, withEdits } from './place.ts';
+import {
+  type Edit,
+  INPUT,
+  type Place,
+  type Rewrite,
+  respelled,
+  SILENT_INPUT,
+  settingPlace,
+  withEdits,
+} from './place.ts';
 
 const listOf = (words: string): readonly string[] => words.trim().split(/\s+/);
 
@@ -34,6 +43,7 @@ const WRAPPERS: Readonly<Record<string, number>> = {
   ssh: 1,
 };
 const WRAPPER_OPTION = /^-[nIiopuPl]$/;
+const COMMENT: Place = { kind: 'value', holder: { kind: 'comment', name: 'comment' } };
 const MAX_DEPTH = 8;
 
 /** Where a command's output goes. */
@@ -70,7 +80,27 @@ export function readLine(line: string, rewrite: Rewrite, depth = 0): LineWords {
   const parsed = parseShell(line);
   if (parsed.ok && depth < MAX_DEPTH) reader.read(parsed.script, { to: 'screen' }, false);
   else reader.words.opaque.push(line);
-  return { ...reader.words, text: withEdits(line, reader.edits) };
+  const comments = parsed.ok ? commentsIn(line, parsed.script) : [];
+  const edits = comments.map(({ from, to, text }) => ({ from, to, text: rewrite(text, COMMENT) }));
+  return { ...reader.words, text: withEdits(line, [...reader.edits, ...edits]) };
+}
+
+/** Returns what follows each `#` that is in no word or here-document. */
+function commentsIn(line: string, script: SyntaxNode): Edit[] {
+  if (!line.includes('#')) return [];
+  const characters = line.split('');
+  const blank = (node: SyntaxNode): void => {
+    if (node.type === 'Word' || node.type === 'Assignment' || node.type === 'ArithmeticCommand')
+      characters.fill('_', node.pos, node.end);
+    else if (node.type === 'HereDoc') characters.fill('_', node.body.pos, node.body.end);
+    else forEachChild(node, blank);
+  };
+  blank(script);
+  return [...characters.join('').matchAll(/#.*/g)].map(({ 0: { length }, index }) => ({
+    from: index + 1,
+    to: index + length,
+    text: line.slice(index + 1, index + length),
+  }));
 }
 
 /** The literal pieces of a word, between its expansions. */
@@ -198,10 +228,7 @@ class LineReader {
     const words = flags < 0 ? [] : args.slice(flags);
     const isFormat = program === 'printf' && /^(%[sbd]|\\n|\s)+$/.test(words[0]?.value ?? '');
     const hasEscapes = program === 'printf' ? !isFormat : args.slice(0, flags).some(({ value }) => value.includes('e'));
-    const place: Place =
-      output.to === 'file'
-        ? { kind: 'file', key: output.path, isPartOfFile: true }
-        : { kind: 'value', holder: { kind: 'setting', name: 'input' } };
+    const place: Place = output.to === 'file' ? { kind: 'file', key: output.path, isPartOfFile: true } : INPUT;
     const map: WordMap = (text, rewrite) => {
       if (!hasEscapes) return rewrite(text, place);
       const masked = rewrite(withEscapes(text), place);
@@ -222,7 +249,7 @@ class LineReader {
       output.to === 'file' && /^(cat|tee)$/.test(program)
         ? { kind: 'file', key: output.path, isPartOfFile: true }
         : program === 'read'
-          ? LOGIN
+          ? SILENT_INPUT
           : { kind: 'file', key: 'input' };
     for (const redirect of redirects) {
       if (redirect.type === 'HereString' && redirect.target)

@@ -32,6 +32,8 @@ export interface Place {
   isPartOfFile?: boolean;
   /** The text is filled into a name of a stack file. */
   isFilledIn?: boolean;
+  /** The text should name something. It leaves if it does, or if a built-in command has that word. */
+  isReference?: boolean;
   /** Arguments follow an image. */
   isFollowed?: boolean;
   /** A line has led to a successful request or fault. */
@@ -84,17 +86,30 @@ export function splitSetting(text: string): [key: string, value: string] | null 
   return key === undefined ? null : [key, value!];
 }
 
-export const LOGIN: Place = { kind: 'secret', holder: { kind: 'secret', name: 'login' } };
+export const INPUT: Place = { kind: 'value', holder: { kind: 'input', name: 'input' } };
+/** What is typed at a silent prompt. */
+export const SILENT_INPUT: Place = { ...INPUT, kind: 'secret' };
+export const REFERENCE: Place = { kind: 'value', holder: { kind: 'word', name: 'unknown name' }, isReference: true };
 
-/** Rewrites the password of `user:password`, or all of a text without a user. */
-export function mapLogin(login: string, rewrite: Rewrite): string {
+export const loginPlace = (kind: 'user' | 'password', server: string): Place => ({
+  kind: 'secret',
+  holder: { kind, name: server },
+});
+
+/** Rewrites a client's `host` or `host:port`. */
+export const mapHost = (text: string, rewrite: Rewrite): string =>
+  text.replace(/^.+?(?=(:\d+)?$)/s, (host) => rewrite(host, REFERENCE));
+
+/** Rewrites both parts of `user:password`. A text without a colon is a password. */
+export function mapLogin(login: string, rewrite: Rewrite, server = 'a server'): string {
   const start = login.indexOf(':') + 1;
-  return login.slice(0, start) + rewrite(login.slice(start), LOGIN);
+  const user = start > 0 ? `${rewrite(login.slice(0, start - 1), loginPlace('user', server))}:` : '';
+  return user + rewrite(login.slice(start), loginPlace('password', server));
 }
 
 /** The same for a login in base64. */
-export function mapEncodedLogin(encoded: string, rewrite: Rewrite): string {
+export function mapEncodedLogin(encoded: string, rewrite: Rewrite, server: string): string {
   const login = decodeBase64Text(encoded);
-  const masked = mapLogin(login, rewrite);
+  const masked = mapLogin(login, rewrite, server);
   return masked === login ? encoded : encodeBase64(utf8Bytes(masked));
 }

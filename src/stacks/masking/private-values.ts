@@ -48,7 +48,7 @@ const PLACEHOLDER = /^((# |-- )?[Pp]laceholder(\d*|-[a-z]+)|•+[a-f\d]*)$/;
 /** Saved work leaves out the example files that are unchanged. */
 const EXAMPLE_PATHS = ['examples', ...Object.keys(exampleFiles).flatMap((path) => path.split('/'))];
 const NOTHING: ReadonlySet<string> = new Set();
-const URL_PASSWORD: Place = { kind: 'secret', holder: { kind: 'secret', name: 'password in a URL' } };
+const URL_PASSWORD: Place = { kind: 'secret', holder: { kind: 'password', name: 'URL' } };
 const GENERATED: Published = {
   values: new Set(BUILT_IN.values),
   secrets: new Set(BUILT_IN.secrets),
@@ -80,7 +80,7 @@ export class PrivateValues {
     const { isReal, published, names = [], builtIn = GENERATED } = options;
     this.#options = options;
     this.#published = isReal ? [] : published ? [builtIn, publishedIn(published)] : [builtIn];
-    this.#names = new Set(names);
+    this.#names = new Set([...names, 'localhost', '127.0.0.1']);
     mapPlaces(material, collectInto(this.places), { isReal });
     this.#madeUp = new Set([...(options.madeUp ?? []), ...stickyCookiesIn(this.places)]);
     this.#open = opener(this.places, { isReal, isKnown: (word) => this.#isNameInLine(word) });
@@ -224,10 +224,10 @@ export class PrivateValues {
   }
 
   /** Says whether a value leaves by itself. */
-  #leaves(value: string, { kind, isFilledIn }: Place): boolean {
+  #leaves(value: string, { kind, isFilledIn, isReference }: Place): boolean {
     if (value === '' || PLACEHOLDER.test(value)) return true;
     if (isFilledIn && this.#options.hidesFilledNames) return this.#written.has(value);
-    if (kind === 'quote' && this.#isNameInLine(value)) return true;
+    if ((kind === 'quote' || isReference) && this.#isNameInLine(value)) return true;
     if (this.#isName(value)) return kind !== 'secret' || this.#published.some(({ secrets }) => secrets.has(value));
     if (this.#options.isReal) return false;
     return this.#isPublished(value) || this.#madeUp.has(value) || isMadeUp(value, (word) => this.#isName(word));

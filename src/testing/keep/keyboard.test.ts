@@ -53,7 +53,7 @@ test('what `read` has read stays in its variable, and is private if it was not s
   );
   expect(kept.replay.difference).toBeNull();
   expect(kept.source).toMatch(/read -s -p "Password: " RP <<< placeholder\d+$/m);
-  expect(kept.source).toMatch(/echo placeholder\d+ \| docker login -u me --password-stdin && echo done$/m);
+  expect(kept.source).toMatch(/echo placeholder\d+ \| docker login -u placeholder\d+ --password-stdin && echo done$/m);
   expect(kept.source).toMatch(/node1: placeholder\d+$/m);
   expect(JSON.stringify([kept.source, kept.replay]).match(/hedgehog|otter|heron|badger/g)).toBeNull();
   const shown = JSON.stringify(teacher.received.filter(({ type }) => type !== 'result'));

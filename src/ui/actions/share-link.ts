@@ -50,7 +50,7 @@ export function startSharing(): void {
     // `cancelled` is the link, file or autosave whose opening the user has cancelled.
     const source = cancelled && canReopenAlone(cancelled) ? cancelled : null;
     reportOpened({
-      replay: replay?.match === 'different' || replay?.match === 'unverified' ? replay : null,
+      replay: replay?.match === 'different' || replay?.match === 'unverified' || replay?.withheld ? replay : null,
       rescuedFiles: rescued,
       cancelled: cancelled ? { source } : null,
       keptCluster: keepsCluster ? useCluster.getState().sessionNumber : null,

@@ -18,6 +18,16 @@ export function labelOf({ kind, name }: SharedItem): string {
       return t`Image that was never pulled`;
     case 'line':
       return t`Typed line`;
+    case 'comment':
+      return t`Comment in a typed line`;
+    case 'user':
+      return t`User name for ${name}`;
+    case 'password':
+      return t`Password for ${name}`;
+    case 'input':
+      return t`Typed or piped into a program`;
+    case 'word':
+      return t`Name that is not in the cluster`;
     case 'setting':
       return name;
   }

@@ -1,5 +1,5 @@
 /** Shows private values with their text, so that the user sees each one before it leaves. */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import type { SharedItem } from '../../protocol/import.ts';
 import { Button } from './button.tsx';
@@ -13,10 +13,10 @@ interface Choice {
   onChange(included: string[]): void;
 }
 
-/** Without a choice, the values are only listed. */
+/** Without a choice, the values are only listed. The list never scrolls by itself, which would hide some of them. */
 export function ValueList({ items, choice }: { items: readonly SharedItem[]; choice?: Choice }): JSX.Element {
   return (
-    <ul className="max-h-40 space-y-1 overflow-y-auto text-small">
+    <ul className="space-y-1 text-small">
       {items.map((item) => (
         <li
           key={item.id}
@@ -57,17 +57,20 @@ export function ValueChoice({ items, ...choice }: Choice & { items: readonly Sha
     <>
       {needed.length > 0 && (
         <section aria-label={t`Needed values`} className={`${accentNote} mt-2 space-y-1.5`}>
-          <div className="flex flex-wrap items-center justify-between gap-x-3 gap-y-1">
-            <p className="text-small font-[650]">{t`The cluster behaves differently without these`}</p>
-            <Button
-              size="small"
-              disabled={missing.length === 0}
-              onClick={() => choice.onChange([...choice.included, ...missing])}
-            >
-              {t`Include the needed values`}
-            </Button>
-          </div>
+          <p className="text-small font-[650]">
+            {plural(needed.length, {
+              one: 'The cluster behaves differently without this value',
+              other: 'The cluster behaves differently without these # values',
+            })}
+          </p>
           <ValueList items={needed} choice={choice} />
+          <Button
+            size="small"
+            disabled={missing.length === 0}
+            onClick={() => choice.onChange([...choice.included, ...missing])}
+          >
+            {t`Include the needed values`}
+          </Button>
         </section>
       )}
       {count > 0 && (

@@ -27,7 +27,7 @@ async function reopen(disk: Disk, session: SessionSource) {
   return { tab, opened: await tab.call({ call: 'open', moment: session, otherwise: start }) };
 }
 
-const share = (tab: Tab) => tab.call({ call: 'share', view: 'cluster' });
+const share = (tab: Tab) => tab.call({ call: 'share', view: 'cluster', privateValues: true });
 
 describe("the shell's files", () => {
   test.each(['link', 'file', 'autosave', 'copy', 'download'] as const)('come back from a %s', async (way) => {

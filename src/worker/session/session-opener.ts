@@ -92,9 +92,10 @@ async function openShared(context: SessionContext, from: SharedSource): Promise<
     // Only an exact replay numbers its requests as they were saved.
     if (opened.report.match === 'exact') await followSaved(context, moment.followed);
     const marks = delayBookmarks(bookmarksOf(moment), opened.delay);
-    const { whatIf, compared } = moment;
+    const { whatIf, compared, withheld } = moment;
+    const report = { ...opened.report, ...(withheld && { withheld }) };
     const screen = (whatIf || compared) && { screen: { whatIf, compared } };
-    return { failure: null, view: moment[SAVED_VIEW_KEY] ?? null, hash, marks, ...screen, replay: opened.report };
+    return { failure: null, view: moment[SAVED_VIEW_KEY] ?? null, hash, marks, ...screen, replay: report };
   } catch (error) {
     if (!(error instanceof InvalidSessionError)) throw error;
     const failed: OpenResult = { failure: error.message, view: null, hash: '' };

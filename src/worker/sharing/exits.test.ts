@@ -8,7 +8,7 @@ import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { create, leaks, open, share } from '../../testing/fixtures/leaks.ts';
 import { longUnless } from '../../testing/fixtures/sample.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
+vi.setConfig({ testTimeout: 600_000 });
 
 /** `§` is a value of any shape, in single quotes. `¤` stands where the syntax takes only one word. */
 const PLACES = [
@@ -42,6 +42,11 @@ const PLACES = [
   "echo '§' | grep -c '§'",
   "echo '§' | docker secrte create pw -",
   'x¤',
+  'docker node ls # §',
+  "docker login -u 'x¤@example.com' -p '§'",
+  'docker service inspect x¤',
+  'docker service create -d --network x¤ nginx',
+  "curl -m 1 -H 'Host: x¤' node1:81; curl -m 1 x¤.example",
 ];
 
 /** The Keep screen shows these, and compares the lesson with them. They are in no lesson. */

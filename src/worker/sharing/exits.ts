@@ -10,6 +10,7 @@ import { restoreWorld } from '../../sandbox/simulation/world.ts';
 import { mapTexts, maskReport, Placeholders } from '../../stacks/masking/masks.ts';
 import { PrivateValues } from '../../stacks/masking/private-values.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
+import { withImageIds } from './built-images.ts';
 import { includedBy, itemsOf, optionsFor, valuesOf } from './masked-work.ts';
 import { neededByLines } from './needed-lines.ts';
 import { aftermathOf, neededIn } from './needed-replays.ts';
@@ -44,13 +45,14 @@ export async function maskSession(
 ): Promise<MaskedSession> {
   const used = isImported(whole.start) && privateValues !== true ? withoutUnusedFiles(whole) : whole;
   const values = valuesOf(used, published);
-  const leaving = dropsNotes ? withoutNotes(used) : used;
-  const listed = values.listedIn(leaving);
+  const withoutLines = (session: SavedSession): SavedSession => (dropsNotes ? withoutNotes(session) : session);
+  const listed = values.listedIn(withoutLines(used));
   if (privateValues === true)
     return { session: whole, ...(listed.length > 0 && { contents: itemsOf(values, listed, [], new Set(listed)) }) };
   const standIn = placeholdersOf(loaded).for(values);
   for (const value of listed) standIn(value, value);
-  if (listed.length === 0) return { session: values.mask(leaving, standIn) };
+  if (listed.length === 0) return { session: values.mask(withoutLines(used), standIn) };
+  const leaving = withoutLines(withImageIds(used, loaded.travel));
 
   const moment = JSON.stringify([branchesOf(whole).map(({ hash, at }) => [hash, at]), whole.hash, listed]);
   if (searches.get(loaded)?.moment !== moment && (findsNeeded || privateValues === 'needed'))

@@ -40,8 +40,10 @@ export async function share(
     ...(Object.keys(files).length > 0 && { files }),
   };
   const { session: own, ...lists } = await maskSession(loaded, whole, { ...call, dropsNotes: true }, platform);
+  const missing = lists.contents?.filter(({ is, isNeeded }) => isNeeded && is === 'replaced') ?? [];
+  const withheld = missing.map(({ kind, name }) => (kind === 'file' ? name : ''));
   // The other side of a comparison has been masked by its own session.
-  const session = { ...own, ...(compared && { compared }) };
+  const session = { ...own, ...(compared && { compared }), ...(withheld.length > 0 && { withheld }) };
   const linked = withoutNotes(session);
   return {
     link: await encodeLink(linked),

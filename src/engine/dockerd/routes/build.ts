@@ -295,7 +295,9 @@ function withLabels(image: Image, labels: Build['labels']): Image {
 function finish(daemon: Daemon, call: Call, build: Build): void {
   if (!build.image) return daemon.endStream(call, 'No image was generated. Is your Dockerfile empty?');
   const { tags } = build;
-  const image = withLabels(build.image, build.labels);
+  // Simplified: a shared build whose files have placeholders says which ID it had, since later requests name its digest.
+  const keptId = /^sha256:[a-f\d]{64}$/.exec(call.request.query?.keptId ?? '')?.[0];
+  const image = { ...withLabels(build.image, build.labels), ...(keptId && { id: keptId }) };
   const problem = validateBehaviourLabels(image.labels ?? {});
   if (problem !== null) return daemon.endStream(call, problem);
   const { runtime } = daemon.host;

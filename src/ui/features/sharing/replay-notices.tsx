@@ -1,6 +1,7 @@
 /** Saved work is opened by replaying it. These notices report a replay that differs, is unverified or cancelled. */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useState } from 'react';
+import { shortList } from '../../../diagnosis/words/wording.ts';
 import type { ReplayDifference } from '../../../protocol/replay.ts';
 import { openAgain } from '../../actions/share-link.ts';
 import { Button, CloseButton } from '../../components/button.tsx';
@@ -15,6 +16,14 @@ const SHOWN_AT_FIRST = 3;
 export function ReplayNotice(): JSX.Element | null {
   const replay = useOpening((state) => state.replay);
   if (!replay) return null;
+  if (replay.withheld)
+    return (
+      <Notice
+        title={t`The sender kept parts of this cluster private`}
+        text={withheldText(replay.withheld)}
+        onDismiss={dismissReplayNotice}
+      />
+    );
   return replay.match === 'different' ? (
     <Notice
       title={t`This cluster turned out differently`}
@@ -30,6 +39,13 @@ export function ReplayNotice(): JSX.Element | null {
       onDismiss={dismissReplayNotice}
     />
   );
+}
+
+function withheldText(withheld: readonly string[]): string {
+  const files = shortList([...new Set(withheld.filter((name) => name !== ''))]);
+  return files
+    ? t`It behaves differently with placeholders for files such as ${files}. Ask the sender for a link with the needed values.`
+    : t`It behaves differently with placeholders. Ask the sender for a link with the needed values.`;
 }
 
 export function CancelledNotice(): JSX.Element | null {
