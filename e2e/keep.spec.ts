@@ -62,7 +62,7 @@ test('a lecture becomes a lesson that ends the same way for a student', async ({
   expect(await seriousFindings(swarm, 'dialog')).toEqual([]);
 
   await keep.screen.getByLabel('Keep: Draining node5').uncheck();
-  await expect(keep.screen).toContainText('The replay differs from “web scales to 3” on.');
+  await expect(keep.screen).toContainText('Without “Draining node5”, the lesson ends differently. node5 was');
   await page.keyboard.press('Control+z');
   await keep.expectSameEnd();
   await keep.screen.getByLabel('Lesson title').fill('Week 7');

@@ -274,7 +274,11 @@ test('a lecture of 2.0.0 plays as a recording, also its question and after a rel
   await next('Draining node5');
   await column.answer([0]);
   await expect(column.next).toBeDisabled();
+  // On the student's own branch, Next does not wait for the goals, and Play returns to the recording.
+  await swarm.run('node1', 'docker service rm web');
+  await expect(column.next).toBeEnabled();
   await play.click();
+  await expect(column.region).toContainText("You are back on the class's recording.", { timeout: 90_000 });
   await expect(column.next).toBeEnabled({ timeout: 90_000 });
   await page.reload();
   await next('node1 loses power');

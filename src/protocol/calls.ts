@@ -400,9 +400,10 @@ export const CALLS = {
   }>(),
   /**
    * Puts the cluster, which the page has just loaded from a lecture's start, on that lecture's `Recording`. The worker
-   * then posts `recording`. `differences` say how it will end otherwise than it was recorded.
+   * then posts `recording`. `differences` say how it will end otherwise than it was recorded. With `runsOnBranch`, the
+   * page lets time run as soon as the user has left the recording.
    */
-  'open-recording': call({ recording: anyObject }).answers<{ differences: ReplayDifference[] }>(),
+  'open-recording': call({ recording: anyObject, runsOnBranch: flag }).answers<{ differences: ReplayDifference[] }>(),
   /**
    * Plays the lines before this one at top speed, and pauses. With `skipsIdle`, that is at this line's time. Answers false
    * if the cluster is no longer on the recording, or is past that point.

@@ -55,6 +55,11 @@ interface Draft {
   line: LineBuffer;
 }
 
+export interface GuestCommand {
+  write(text: string): void;
+  end(): boolean;
+}
+
 export class TerminalSession {
   readonly shell: Shell;
   /** Called with each command line before it runs. */
@@ -90,6 +95,8 @@ export class TerminalSession {
   #notes: string[] = [];
   /** The state of the running command's output: complete lines, a partial line, or a display that it redraws. */
   #printed: 'lines' | 'partial' | 'display' = 'lines';
+  /** Set while it shows a command that runs elsewhere, in place of the prompt. */
+  #guest: { isAtLineStart: boolean } | null = null;
   #lastTab: { text: string; pending: boolean; list: boolean } | null = null;
 
   /** `write` gets bytes for the terminal; `completers` complete the arguments of commands by name. */
@@ -136,6 +143,7 @@ export class TerminalSession {
 
   /** Bytes from the terminal: keys and pastes. */
   input(data: string): void {
+    this.#endGuest();
     if (this.#running && this.#input.isRaw) return this.#input.raw(data);
     for (const key of this.#decoder.decode(data)) {
       if (!this.#running) this.#handleKey(key);
@@ -156,8 +164,39 @@ export class TerminalSession {
 
   /** Types a command into the prompt and presses Enter, as soon as the current command has ended. */
   type(command: string): void {
+    this.#endGuest();
     this.#typed.push(command);
     if (!this.#running) this.#nextTyped();
+  }
+
+  /**
+   * Shows a command that runs in another shell as if it ran here, until it ends or a key is pressed. Returns null if the
+   * terminal is busy. `end` returns false if some of the output has not been shown.
+   */
+  showGuest(command: string): GuestCommand | null {
+    if (this.#running || this.#guest) return null;
+    const guest = { isAtLineStart: true };
+    const { name } = this.shell.host;
+    this.#write(this.#painter.erase() + terminalLines(promptOf(name, this.shell.promptDirectory) + command));
+    this.remember(command);
+    this.#guest = guest;
+    return {
+      write: (text) => {
+        if (this.#guest !== guest || text === '') return;
+        guest.isAtLineStart = text.endsWith('\n');
+        this.#write(text.replace(/\r?\n/g, '\r\n'));
+      },
+      end: () => this.#guest === guest && this.#endGuest(),
+    };
+  }
+
+  #endGuest(): boolean {
+    const guest = this.#guest;
+    if (!guest) return false;
+    this.#guest = null;
+    this.#write((guest.isAtLineStart ? '' : '\r\n') + this.#takeNotes());
+    this.#draw();
+    return true;
   }
 
   /** Call it after the shell's directory has been changed from outside. */
@@ -185,6 +224,7 @@ export class TerminalSession {
 
   #insert(bytes: string): void {
     this.#notes.push(bytes);
+    if (this.#guest) return;
     if (this.#running) {
       if (this.#printed === 'lines' && !this.#input.isRaw) this.#write(this.#takeNotes());
       return;
@@ -198,6 +238,7 @@ export class TerminalSession {
    * more.
    */
   close(): void {
+    this.#endGuest();
     this.#waiting = [];
     this.#write((this.#running ? '\x1b[0m\r\n' : this.#painter.finish()) + PASTE_OFF + this.#takeNotes());
     this.#write = () => {};
@@ -214,6 +255,7 @@ export class TerminalSession {
   }
 
   #draw(): void {
+    if (this.#guest) return;
     const { chars, cursor } = this.#editor.line;
     this.#write(this.#painter.draw({ prompt: this.#editor.label ?? this.#prompt, chars, cursor }));
     this.onLine(this.#source);

@@ -36,12 +36,17 @@ const WATCHING_SECONDS = 10;
 const CONVERGING = /^docker service (create|update|scale|rollback)(?= )/;
 const IS_COMPOUND = /[;|&<>\n]|^\w+=/;
 
-/** `world` is the class's cluster just before the action, and `nextAt` the time of the next. */
-export function writeAction(action: LectureAction, world: World, nextAt: Micros): Written {
+/** `world` is the class's cluster just before the action, and `nextAt` the time of the next. `later` are the actions after it. */
+export function writeAction(
+  action: LectureAction,
+  world: World,
+  nextAt: Micros,
+  later: readonly LectureAction[],
+): Written {
   const { at } = action;
   switch (action.is) {
     case 'line':
-      return writeLine(action, world, nextAt);
+      return writeLine(action, world, nextAt, later);
     case 'saved':
       return { move: `${action.host}: ${saveCommand(action.path, action.text)}`, until: at };
     case 'undone':
@@ -51,7 +56,12 @@ export function writeAction(action: LectureAction, world: World, nextAt: Micros)
   }
 }
 
-function writeLine(line: TypedLine & { at: Micros }, world: World, nextAt: Micros): Written {
+function writeLine(
+  line: TypedLine & { at: Micros },
+  world: World,
+  nextAt: Micros,
+  later: readonly LectureAction[],
+): Written {
   const { host, at, end } = line;
   // A button creates a machine at once, whereas the command that it shows takes time that the class did not leave.
   const created = line.inputs.find((one) => one.kind === 'fault' && one.fault.kind === 'machine-create');
@@ -63,7 +73,9 @@ function writeLine(line: TypedLine & { at: Micros }, world: World, nextAt: Micro
   );
   // In a container's terminal, Ctrl-C is a key, and the program chooses its own status.
   const isCut = !end || (end.exit === INTERRUPTED && !isLastWord) || end.stdin.endsWith('\x03');
-  if ((isCut || end.at > nextAt + SECOND) && CONVERGING.test(command) && !IS_COMPOUND.test(command))
+  // A button's command ran beside this one, but in the lesson it would have to wait for the host's shell.
+  const blocksShell = later.some((one) => 'host' in one && one.host === host && one.at < (end?.at ?? at));
+  if ((isCut || blocksShell) && CONVERGING.test(command) && !IS_COMPOUND.test(command))
     return { move: `${host}: ${command.replace(CONVERGING, '$& -d')}`, until: at };
   if (!isCut) return { move: `${host}: ${command}`, until: end.at };
   const ran = Math.max(1, Math.round((Math.min(end?.at ?? nextAt, nextAt) - at) / SECOND));

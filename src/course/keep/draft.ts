@@ -38,6 +38,9 @@ export const tickedOf = ({ chapters }: Draft): DraftChapter[] => chapters.filter
 /** The chapters of these topics only look at the cluster. */
 const LOOKS: readonly Topic[] = ['request', 'browse', 'what-if'];
 
+/** A false start is no part of the class's course. */
+export const changesCluster = ({ topic }: LectureChapter): boolean => ![...LOOKS, ...FALSE_STARTS].includes(topic);
+
 export function planOf(lecture: Lecture, draft: Draft): ReplayPlan {
   const { opening, decisions, end, endsAt, unsteady } = lecture;
   const ticked = tickedOf(draft);
@@ -48,13 +51,16 @@ export function planOf(lecture: Lecture, draft: Draft): ReplayPlan {
     end,
     form: asked ? 'plain' : form,
   }));
+  const isAsInClass = leftOut(lecture, draft).length === 0 && ticked.every(({ topic }) => topic !== 'undone');
+  return { opening, decisions, end, endsAt, unsteady, chapters, isAsInClass };
+}
+
+/** Returns the lecture's chapters that changed the cluster, and are not in the lesson. */
+function leftOut(lecture: Lecture, draft: Draft): LectureChapter[] {
   const actionsOf = ({ moves, times }: LectureChapter): string[] =>
     moves.flatMap((move, index) => (times[index] === null ? [] : `${times[index]} ${move}`));
-  const kept = new Set(ticked.flatMap(actionsOf));
-  const isAsInClass =
-    lecture.chapters.every((one) => LOOKS.includes(one.topic) || actionsOf(one).every((action) => kept.has(action))) &&
-    ticked.every(({ topic }) => topic !== 'undone');
-  return { opening, decisions, end, endsAt, unsteady, chapters, isAsInClass };
+  const kept = new Set(tickedOf(draft).flatMap(actionsOf));
+  return lecture.chapters.filter((one) => changesCluster(one) && !actionsOf(one).every((action) => kept.has(action)));
 }
 
 export function withChapter(draft: Draft, key: number, change: Partial<DraftChapter>): Draft {

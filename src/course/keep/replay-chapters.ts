@@ -22,6 +22,7 @@ import { StepPlayer } from '../playtest/step-player.ts';
 import { openRecording } from '../recording/open-recording.ts';
 import { RecordingPlayer } from '../recording/recording-player.ts';
 import { isMessage } from '../trials/trials.ts';
+import { storySince, withNetScaling } from './chapter-stories.ts';
 import { clusterStateOf, differingNames, stateDifference } from './cluster-state.ts';
 import { decisionsToKeep } from './decisions-to-keep.ts';
 import { tryGoals } from './try-goals.ts';
@@ -102,14 +103,15 @@ class ChapterPlayer extends RecordingPlayer {
   #look: (() => void) | null = null;
 
   async watchChapter(step: number): Promise<Pick<Played, 'recaps' | 'began' | 'ended'>> {
-    const began = this.#position;
+    const [began, start] = [this.#position, this.world.snapshot()];
     /** By the event that began the story. */
     const stories = new Map<number, Snapshot>();
     let afterRequest: Snapshot | undefined;
     const look = (): void => {
       const moment = this.#diagnosed(began.at);
-      const { story, typedRequest } = moment;
-      if (story && story.startedAt >= began.at) stories.set(firstTriggerOf(story), moment);
+      const { typedRequest } = moment;
+      const story = moment.story && storySince(moment.story, began.at);
+      if (story) stories.set(firstTriggerOf(story), { ...moment, story });
       if (typedRequest && typedRequest !== afterRequest?.typedRequest) afterRequest = moment;
     };
     for (const { end } = stretchOf(this, step); this.next < end; this.#look = null) {
@@ -119,7 +121,7 @@ class ChapterPlayer extends RecordingPlayer {
     }
     const told = [...stories.values()].map(({ typedRequest: _request, ...moment }) => moment);
     return {
-      recaps: told.length > 0 ? told : [afterRequest ?? this.#diagnosed(began.at)],
+      recaps: told.length > 0 ? withNetScaling(told, start) : [afterRequest ?? this.#diagnosed(began.at)],
       began,
       ended: this.#position,
     };
@@ -168,13 +170,14 @@ class ChapterPlayer extends RecordingPlayer {
 
 /**
  * A chapter may end in the middle of a story, where timing alone makes a difference. So it counts only if the difference
- * lasts to the end, or one of its moves has failed.
+ * lasts to the end, or one of its moves has failed. After an edit, the chapters end at other times than in class, so
+ * only the lesson's end is compared.
  */
 function firstDifference(plan: ReplayPlan, played: readonly Played[]): LectureDifference | null {
   const last = played.length - 1;
   const lasting = differingNames(plan.end, played[last]!.end, plan.unsteady);
   for (const [chapter, { end, failure }] of played.entries()) {
-    const inClass = chapter === last ? plan.end : plan.chapters[chapter]!.end;
+    const inClass = chapter === last ? plan.end : plan.isAsInClass && plan.chapters[chapter]!.end;
     if (failure) return { chapter, is: 'fails', ...failure };
     const name = inClass && lasting.find((one) => inClass[one] !== end[one]);
     if (name) return { chapter, ...stateDifference(name, inClass, end) };

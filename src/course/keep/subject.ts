@@ -1,6 +1,7 @@
 /** Says what an action is about, and gives a chapter of such actions its title. */
 import { plural, t } from '@lingui/core/macro';
 import { shortList } from '../../diagnosis/words/wording.ts';
+import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import { isKind } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Topic } from '../../protocol/kept-lecture.ts';
@@ -91,6 +92,19 @@ function faultSubject(faults: readonly Fault[]): Subject {
   }
 }
 
+/** One line can change several services, or one several times. The title says where that ends. */
+function updateSubject(updates: readonly EventPayloads['service.updated'][]): Subject {
+  const rolling = updates.filter(({ newTemplate }) => newTemplate);
+  const scaling = updates.filter(({ replicas }) => replicas);
+  const all = [...new Set(([rolling, scaling].find(({ length }) => length > 0) ?? updates).map((one) => one.name))];
+  const name = shortList(all);
+  if (rolling.length > 0) return fixed('update', t`A rolling update of ${name}`, ...all);
+  if (scaling.length === 0)
+    return fixed('other', all.length > 1 ? t`A change to ${name}` : t`${name} is changed`, ...all);
+  const count = scaling.at(-1)!.replicas!.to;
+  return fixed('scale', all.length > 1 ? t`Scaling ${name}` : t`${name} scales to ${count}`, ...all);
+}
+
 /** The first kind of event that matches decides, because `docker swarm init` also creates a network, for example. */
 function storeSubject({ events }: Observed): Subject | null {
   const named = (topic: Topic, pattern: RegExp, title: (names: string, count: number) => string): Subject | null => {
@@ -104,13 +118,8 @@ function storeSubject({ events }: Observed): Subject | null {
   if (events.some(isKind('swarm.init', 'swarm.join'))) return { topic: 'swarm', names: [], title: swarmTitle };
   const leaver = events.find(isKind('swarm.leave'))?.machine;
   if (leaver) return fixed('node', t`${leaver} leaves the swarm`, leaver);
-  const update = events.find(isKind('service.updated'))?.data;
-  if (update) {
-    const { name, replicas, newTemplate } = update;
-    if (newTemplate) return fixed('update', t`A rolling update of ${name}`, name);
-    const count = replicas?.to ?? 0;
-    return replicas ? fixed('scale', t`${name} scales to ${count}`, name) : fixed('other', t`${name} is changed`, name);
-  }
+  const updates = events.filter(isKind('service.updated')).map(({ data }) => data);
+  if (updates.length > 0) return updateSubject(updates);
   const availability = events.find(isKind('node.availability'))?.data.availability;
   if (availability === 'drain') return named('drain', /^node\.availability/, (nodes) => t`Draining ${nodes}`);
   const role = events.find(isKind('node.role'))?.data.to;

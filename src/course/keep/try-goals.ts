@@ -53,7 +53,9 @@ export async function tryGoals(
   const created = namesIn(end).filter((name) => !existing.includes(name));
   // Where two commands do the same, neither is needed by itself.
   const hints = isExercise ? hintsFor(needed.length > 0 ? needed : moves, created) : [];
-  return { goals, unchecked, hints, fault: null, preparation, needed: needed.length };
+  // A line that sets a variable or writes a file is needed only by the teacher's own commands.
+  const acting = needed.filter((move) => parseMove(move).kind !== 'command' || dockerCallsIn([move]).length > 0);
+  return { goals, unchecked, hints, fault: null, preparation, needed: acting.length };
 }
 
 /** Of these objects, the goals check only the name, and the flags that are listed. */

@@ -141,7 +141,7 @@ function afterLoss({ down, returned, moved, election, problem }: StoryOutcome & 
   if (!down) return when(election, t`The swarm stays without a leader until someone promotes a node.`);
   const nodes = shortList(down.nodes);
   const outcomes = [
-    ...when(election, t`The swarm has no leader without ${nodes}.`),
+    ...when(election, t`The swarm never elects a new leader without ${nodes}.`),
     ...when(moved.length > 0 && !problem, t`The tasks of ${nodes} are not replaced, and stay missing.`),
     ...when(moved.length > 0, t`The containers of ${nodes} have moved to other nodes, with their memory.`),
   ];

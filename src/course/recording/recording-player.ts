@@ -103,6 +103,8 @@ export class RecordingPlayer extends MovePlayer {
   /** A hook that is called when a line's action is about to be carried out. A command may have waited for that. */
   protected noteBeginning(_index: number, _move: Move): void {}
 
+  protected noteOutput(_index: number, _text: string): void {}
+
   protected noteEnd(index: number, end: LineEnd): void {
     this.ends.set(index, end);
   }
@@ -146,8 +148,10 @@ export class RecordingPlayer extends MovePlayer {
       const { runner } = this.sandbox;
       if (!runner.host(host)) return { outcome: 'refused', screen: [t`no host is named "${host}"`] };
       this.noteBeginning(index, move);
-      const { exit, screen, timedOut } = await runner.start(host, command, COLUMNS, limitSeconds, { isTyped: true })!
-        .ended;
+      const { exit, screen, timedOut } = await runner.start(host, command, COLUMNS, limitSeconds, {
+        isTyped: true,
+        onOutput: (text) => this.noteOutput(index, text),
+      })!.ended;
       this.log.push(`${host}$ ${command}  (${exit})`, ...screen);
       return { outcome: exit, screen, timedOut };
     };

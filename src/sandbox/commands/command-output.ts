@@ -13,7 +13,10 @@ export class CommandOutput {
   readonly #texts = { stdout: '', stderr: '' };
   #isTruncated = false;
 
-  constructor(columns: number) {
+  readonly #onOutput: (text: string) => void;
+
+  constructor(columns: number, onOutput: (text: string) => void = () => {}) {
+    this.#onOutput = onOutput;
     this.#screen = new Screen(columns);
   }
 
@@ -24,6 +27,7 @@ export class CommandOutput {
       closed: false,
       terminal: { columns: screen.columns, rows: screen.rowCount },
       write: (text) => {
+        this.#onOutput(text);
         const room = MAX_OUTPUT - this.#texts[name].length;
         if (room > 0) this.#texts[name] += text.slice(0, room);
         let shown = 0;

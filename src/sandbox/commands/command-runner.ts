@@ -74,6 +74,8 @@ export interface LineOptions {
   isTyped?: boolean | undefined;
   /** Replaces the host's shell for scripts. */
   ownShell?: Shell | undefined;
+  /** Gets what the command prints, as it does so. */
+  onOutput?: ((text: string) => void) | undefined;
 }
 
 /** The time that a command gets to clean up after its timeout. Compose waits 10 s for a container to stop. */
@@ -408,14 +410,14 @@ export class CommandRunner {
     command: string,
     columns: number,
     limitSeconds?: number,
-    { isTyped, ownShell }: LineOptions = {},
+    { isTyped, ownShell, onOutput }: LineOptions = {},
   ): { ended: Promise<CommandResult>; interrupt(): void } | null {
     this.#addMissingHosts();
     const shell = ownShell ?? this.#shells.get(host) ?? this.createShell(host);
     if (!shell) return null;
     if (!ownShell) this.#shells.set(host, shell);
     const { driver } = this;
-    const output = new CommandOutput(columns);
+    const output = new CommandOutput(columns, onOutput);
     const source = new CancelSource();
     const interrupt = (): void => {
       source.abort();

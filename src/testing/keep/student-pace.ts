@@ -29,7 +29,11 @@ export class LectureStudent {
     if (moment === undefined) await call({ call: 'load', start, clients: true, paused: true });
     else await call({ call: 'open', moment: { link: moment } });
     this.world = this.#created;
-    ({ differences: this.differences } = await call({ call: 'open-recording', recording: recordingOf(this.#lesson) }));
+    ({ differences: this.differences } = await call({
+      call: 'open-recording',
+      recording: recordingOf(this.#lesson),
+      runsOnBranch: true,
+    }));
     return this;
   }
 

@@ -83,7 +83,7 @@ export class LoadedWorld {
   /** Restored files and screens, held until there are shells to take them over. */
   restoredShells: SavedShells | null;
   /** The recording of a lecture that is played in it. */
-  lecture: { readonly hasLeft: boolean; leave(): void } | null = null;
+  lecture: { readonly hasLeft: boolean; readonly resumesOnCommand: boolean; leave(): void } | null = null;
   /** True if time was running when the user rewound. */
   wasPlaying = true;
   /** The invariant checks, which are reset whenever time jumps. */
@@ -227,6 +227,8 @@ export class LoadedWorld {
       onOutput: () => session.wake(),
       onCommand: (host, command, endpoint) => {
         routes.of(host).beginLine();
+        // The command must not be answered from the moment at which time still stands.
+        if (this.lecture?.resumesOnCommand) routes.of(host).noteTyping('all');
         this.actions.announce({ kind: 'command', host, command });
         this.lastLine = { host, at: this.travel.shown.now };
         const end = this.noteCommand(host, command, this.lastLine.at, endpoint);

@@ -1,6 +1,6 @@
 /**
  * Plays a lecture's recording in the page's own cluster. The page lets time pass while a line is watched. The lines run in
- * the shells for scripts, as they do without a page, and the terminals show them as they show a button's command.
+ * the shells for scripts, as they do without a page, and the terminals only show them.
  */
 import type { Move } from '../../course/format/move.ts';
 import type { RecordedLine } from '../../course/format/recording.ts';
@@ -9,6 +9,7 @@ import type { Micros } from '../../protocol/events.ts';
 import type { UserAction } from '../../protocol/undo.ts';
 import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import type { Branch } from '../../sandbox/history/time-travel.ts';
+import type { GuestCommand } from '../../shell/terminal-session.ts';
 import { Breakpoints } from '../playback/breakpoints.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import type { EndLine } from '../playback/note-taker.ts';
@@ -24,23 +25,30 @@ export class PageRecording extends RecordingPlayer {
   readonly #playback: Playback;
   readonly #loaded: LoadedWorld;
   readonly #branch: Branch;
+  readonly #runsOnBranch: boolean;
   /** The time that the recording's own inputs have led to. A held Raft message can take it past the next line's. */
   #actedUntil: Micros;
   #isAnnouncing = false;
   /** The commands that have begun, by the index of their line. */
-  readonly #commands = new Map<number, { host: string; end: EndLine }>();
+  readonly #commands = new Map<number, { host: string; guest: GuestCommand | null; end: EndLine }>();
 
-  constructor(context: SessionContext, runner: CommandRunner, lines: readonly RecordedLine[]) {
+  constructor(context: SessionContext, runner: CommandRunner, lines: readonly RecordedLine[], runsOnBranch: boolean) {
     const playback = context.current();
     const { loaded } = playback;
     super({ world: loaded.driver.world, runner, platform: context.platform }, lines);
     this.#context = context;
+    this.#runsOnBranch = runsOnBranch;
     this.#playback = playback;
     this.#loaded = loaded;
     this.#branch = loaded.travel.branch;
     this.#actedUntil = this.world.now;
     loaded.actions.onAnnounce = () => this.#isAnnouncing || this.leave();
     this.#post();
+  }
+
+  /** True if a command that is entered now sets time running. While Raft messages are held, it stays paused. */
+  get resumesOnCommand(): boolean {
+    return this.#runsOnBranch && !this.hasLeft && !this.#loaded.travel.isPast && !this.world.snapshot().raftHold;
   }
 
   /** From here on, the engine is an ordinary one. */
@@ -85,8 +93,14 @@ export class PageRecording extends RecordingPlayer {
     actions.announce(move.kind === 'fault' ? { kind: 'fault', fault: move.fault } : actionOf(move));
     this.#isAnnouncing = false;
     if (move.kind !== 'command') return notes.noteClick();
-    terminals?.open(move.host)?.echo(move.command);
-    this.#commands.set(index, { host: move.host, end: notes.beginLine(move.host, move.command) });
+    const terminal = terminals?.open(move.host);
+    const guest = terminal?.showGuest(move.command) ?? null;
+    if (!guest) terminal?.echo(move.command);
+    this.#commands.set(index, { host: move.host, guest, end: notes.beginLine(move.host, move.command) });
+  }
+
+  protected override noteOutput(index: number, text: string): void {
+    this.#commands.get(index)?.guest?.write(text);
   }
 
   protected override noteEnd(index: number, end: LineEnd): void {
@@ -97,7 +111,7 @@ export class PageRecording extends RecordingPlayer {
     if (command && typeof end.outcome === 'number') {
       command.end(end.outcome);
       const output = end.screen.join('\n').trimEnd();
-      if (output !== '') terminals?.open(command.host)?.report(output);
+      if (!command.guest?.end() && output !== '') terminals?.open(command.host)?.report(output);
       if (!this.hasLeft) terminals?.continueScript(command.host);
     }
     this.#post();

@@ -20,7 +20,7 @@ async function timed(recording: Recording, platform: SessionPlatform): Promise<T
   return latest.get(platform)!.timed;
 }
 
-export const open: Handler<'open-recording'> = async (context, { recording }) => {
+export const open: Handler<'open-recording'> = async (context, { recording, runsOnBranch }) => {
   const { loaded } = context.current();
   // The running cluster is not involved in a trial run, so it must not count as crashed.
   const timing = timed(recording as Recording, context.platform).catch((error: unknown) => {
@@ -30,7 +30,7 @@ export const open: Handler<'open-recording'> = async (context, { recording }) =>
     Promise.all([timing, loaded.commands()]),
   );
   if (steering) loaded.driver.apply({ kind: 'steer', decisions: steering });
-  loaded.lecture = new PageRecording(context, runner, lines);
+  loaded.lecture = new PageRecording(context, runner, lines, runsOnBranch);
   return { differences };
 };
 

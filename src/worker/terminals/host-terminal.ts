@@ -16,7 +16,7 @@ import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import type { EditedText, FileSystem } from '../../shell/process.ts';
 import { restoreShell, type SavedShell, saveShell } from '../../shell/saved-shell.ts';
 import { HOME, type Shell } from '../../shell/shell.ts';
-import { noteLine, promptOf, TerminalSession, terminalLines } from '../../shell/terminal-session.ts';
+import { type GuestCommand, noteLine, promptOf, TerminalSession, terminalLines } from '../../shell/terminal-session.ts';
 
 export interface TerminalSize {
   columns: number;
@@ -60,6 +60,9 @@ const endMark = (command: string, status: CommandEnd): string =>
 
 /** Drops escape sequences and control characters, Enter among them. */
 const printable = (data: string): string => data.replace(/\p{Cc}(?:\[[\d;]*[A-Za-z~])?/gu, '');
+
+/** A service's progress bars fit. */
+const MIN_GUEST_COLUMNS = 80;
 
 const MAX_NAMED_FILES = 5;
 
@@ -276,6 +279,11 @@ export class HostTerminal {
   echo(command: string): void {
     this.report(promptOf(this.host, this.#session?.shell.promptDirectory ?? '~') + command);
     this.remember(command);
+  }
+
+  /** Shows a recorded command while it runs. Returns null where a display that it redraws would wrap, or cannot be shown. */
+  showGuest(command: string): GuestCommand | null {
+    return this.#size.columns >= MIN_GUEST_COLUMNS ? (this.#session?.showGuest(command) ?? null) : null;
   }
 
   /** Prints the output of a button's command. */

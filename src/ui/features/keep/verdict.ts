@@ -1,8 +1,9 @@
 /** Says whether the kept lesson can be handed out, and how its replay compares with the class. */
 import { plural, t } from '@lingui/core/macro';
 import type { Lesson } from '../../../course/format/lesson.ts';
-import { type Draft, type DraftChapter, labelsOf, tickedOf } from '../../../course/keep/draft.ts';
+import { changesCluster, type Draft, type DraftChapter, labelsOf, tickedOf } from '../../../course/keep/draft.ts';
 import { type ChapterResult, wrongAnswersOf } from '../../../course/keep/write-lesson.ts';
+import { shortList } from '../../../diagnosis/words/wording.ts';
 import { LEADER_STATE, type LectureDifference, type TriedGoals } from '../../../protocol/kept-lecture.ts';
 import type { Replayed } from './keep-state.ts';
 
@@ -27,6 +28,16 @@ export function verdictOf(draft: Draft, replayed: Replayed | null, lesson: Lesso
   if (lesson.steps.length === 0) return { is: 'broken', text: lesson.about };
   const { difference } = replayed;
   if (!difference) return { is: 'same', text: sameText(replayed) };
+  const omitted = draft.chapters.filter((chapter) => !chapter.isTicked && changesCluster(chapter));
+  if (difference.is === 'state' && omitted.length > 0) {
+    const titles = shortList(omitted.map(({ title }) => t`“${title}”`));
+    const reason = differenceText(difference);
+    return {
+      is: 'differs',
+      text: t`Without ${titles}, the lesson ends differently. ${reason}`,
+      chapter: omitted[0]!.key,
+    };
+  }
   const { key } = ticked[difference.chapter]!;
   const title = nameOf(ticked[difference.chapter]!, ticked);
   const reason = differenceText(difference);
@@ -62,7 +73,9 @@ function differenceText(difference: LectureDifference): string {
     return t`“${command}” worked in class, but now fails: ${message}`;
   }
   const { name } = difference;
-  const [inClass, inReplay] = [difference.inClass ?? t`absent`, difference.inReplay ?? t`absent`];
+  // Only running tasks are compared.
+  const missing = (difference.inClass ?? difference.inReplay)?.startsWith('running ') ? t`not running` : t`absent`;
+  const [inClass, inReplay] = [difference.inClass ?? missing, difference.inReplay ?? missing];
   return name === LEADER_STATE
     ? t`The leader was ${inClass} in class, and is ${inReplay} in the replay.`
     : t`${name} was “${inClass}” in class, and is “${inReplay}” in the replay.`;

@@ -15,7 +15,7 @@ import { choice } from '../../components/control-classes.ts';
 import { singlePress } from '../../components/single-press.ts';
 import { playChapter } from '../../player/play/lesson-controller.ts';
 import { type ActionOutcome, failureText, interruptHosts, performMove } from '../../player/play/lesson-moves.ts';
-import { hasLeftRecording, useRecording } from '../../player/play/recording-player.ts';
+import { useRecording } from '../../player/play/recording-player.ts';
 import { releaseTime } from '../../player/play/step-presentation.ts';
 import { afterLeavingStory } from '../../player/play/step-request.ts';
 import { type LessonState, stepOf, updateVisit, useLesson, visitOf } from '../../player/store/lesson-store.ts';
@@ -92,10 +92,10 @@ export function MoveButton({ move: writtenMove, position, line }: Props): JSX.El
     pendingOutcome.current = ending;
     setAttempt((await ending) === 'refused' ? 'refused' : null);
   };
-  // A line that has been played, or is pressed on the student's own branch, is an action of the student's.
+  // A line that has been played already is an action of the student's.
   const press = (): Promise<void> => {
     const { stepIndex, reached } = useLesson.getState();
-    const isNext = line !== null && recorded === 'new' && stepIndex === reached && !hasLeftRecording();
+    const isNext = line !== null && recorded === 'new' && stepIndex === reached;
     return isNext ? playChapter(line) : afterLeavingStory(runMove);
   };
   // Ctrl+C also discards the queued command, so it is typed again.

@@ -11,7 +11,7 @@ import { restoreCluster } from '../../player/play/lesson-controller.ts';
 import { type RestoreReason, useObstacle } from '../../player/play/obstacle-store.ts';
 import { hasLeftRecording, useRecording } from '../../player/play/recording-player.ts';
 import { hidesRemedies } from '../../player/play/remedy-rule.ts';
-import { stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
+import { awaitsAnswer, stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
 import { DeadEndNote } from './dead-end-note.tsx';
 
 export function ObstacleNotice({ className }: { className: string }): JSX.Element {
@@ -23,6 +23,7 @@ export function ObstacleNotice({ className }: { className: string }): JSX.Elemen
     (state) => restored !== 'solution' && restored !== 'recording' && state.busy === null && visitOf(state).isDone,
   );
   const isRestoring = useLesson((state) => state.busy === 'beginning');
+  const isAsking = useLesson(awaitsAnswer);
   const isOnBranch = useRecording(hasLeftRecording);
   const isInChapter = useLesson((state) => isChapter(state.lesson, stepOf(state)));
   return (
@@ -32,9 +33,11 @@ export function ObstacleNotice({ className }: { className: string }): JSX.Elemen
         <p className="mt-1.5 text-t2">{t`Your cluster differs from the lesson's, so this text may not match it.`}</p>
       )}
       {isCurrent && isInChapter && isOnBranch && (
-        <p
-          className={`mt-1.5 ${accentNote}`}
-        >{t`You are on your own branch. Next returns to the class's recording.`}</p>
+        <p className={`mt-1.5 ${accentNote}`}>
+          {isAsking
+            ? t`You are on your own branch.`
+            : t`You are on your own branch. Next returns to the class's recording.`}
+        </p>
       )}
       {isCurrent && !obstacle && restored && !isConfirmationOutdated && !(isInChapter && isOnBranch) && (
         <p className={`mt-1.5 ${accentNote}`}>

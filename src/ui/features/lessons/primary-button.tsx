@@ -1,8 +1,9 @@
-/** A step's Next button. It reads Continue while the step's story (its captioned playback) is waiting. */
+/** A step's Next button. It reads Continue while the step's story (its captioned playback) or a paused chapter is waiting. */
 import { t } from '@lingui/core/macro';
 import type { JSX, Ref } from 'react';
 import { Button } from '../../components/button.tsx';
 import { nextStep } from '../../player/play/lesson-controller.ts';
+import { useScriptedTime } from '../../player/play/scripted-time.ts';
 import { playUnlessHeld } from '../../player/play/step-presentation.ts';
 import { canContinue, type LessonState, stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
 import { requestedPlayback, useCluster } from '../../state/cluster-store.ts';
@@ -18,7 +19,8 @@ function resumesPlayback(state: LessonState, isPlaying: boolean): boolean {
 /** The button stays enabled during playback, so that it keeps the keyboard focus. */
 export function PrimaryButton({ ref }: { ref: Ref<HTMLButtonElement> }): JSX.Element {
   const isPlaying = useCluster((state) => requestedPlayback(state).playing);
-  const isContinue = useLesson((state) => resumesPlayback(state, isPlaying));
+  const isPausedChapter = useScriptedTime(({ isPaused }) => isPaused);
+  const isContinue = useLesson((state) => resumesPlayback(state, isPlaying)) || isPausedChapter;
   const isReady = useLesson(canContinue);
   const isLast = useLesson((state) => state.stepIndex + 1 === state.lesson?.steps.length);
   const savesCopy = useSavesCopy();

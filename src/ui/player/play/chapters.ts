@@ -10,7 +10,7 @@ import { isPhoneNow } from '../../state/breakpoints.ts';
 import { setTerminalHost, showTerminal } from '../../state/dock.ts';
 import { printNote } from '../../state/terminal-sessions.ts';
 import { call } from '../../state/worker-client.ts';
-import { type LessonState, useLesson } from '../store/lesson-store.ts';
+import { type LessonState, updateVisit, useLesson } from '../store/lesson-store.ts';
 import { noteLessonFiles } from './learner-files.ts';
 import { HELD_MOVE_DELAY_MS, latestSnapshot, waitForLatestSnapshot } from './lesson-moves.ts';
 import { hasLeftRecording, openRecording, playLines, reachLine, useRecording } from './recording-player.ts';
@@ -25,7 +25,7 @@ export const holdTime = (): void => pauseUntilAction(Number.POSITIVE_INFINITY);
 
 /** Plays the recording in the lesson's new cluster, up to a step. Returns the snapshot before each earlier step. */
 export async function playChaptersBefore(lesson: Lesson, index: number, signal: AbortSignal): Promise<Snapshot[]> {
-  await unlessAborted(signal, openRecording(recordingFor(lesson)));
+  await unlessAborted(signal, openRecording(recordingFor(lesson), { runsOnBranch: true }));
   const starts: Snapshot[] = [];
   for (let step = 0; step <= index; step++) {
     await reachStep(lesson, step, signal);
@@ -117,6 +117,8 @@ function showAction(move: Move): void {
 
 // Time runs on the student's own branch.
 useRecording.subscribe((now, before) => {
-  const { lesson, busy } = useLesson.getState();
-  if (lesson?.isLecture && busy !== 'beginning' && hasLeftRecording(now) && !hasLeftRecording(before)) playUnlessHeld();
+  const { lesson, busy, reached } = useLesson.getState();
+  if (!lesson?.isLecture || busy === 'beginning' || !hasLeftRecording(now) || hasLeftRecording(before)) return;
+  if (isChapter(lesson, lesson.steps[reached])) updateVisit(reached, { isOnBranch: true });
+  playUnlessHeld();
 });

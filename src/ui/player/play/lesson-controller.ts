@@ -459,7 +459,7 @@ function startVisit(index: number, saved?: Partial<StepVisit>): void {
   const { start = snapshot, history = historyFrom(snapshot), outcomes = {} } = saved ?? {};
   watchObstacles(lesson, index, snapshot);
   if (!isResumed) advanceToStep(index);
-  updateVisit(index, { start, history, outcomes, solvedIn: undefined, hasRunSolution: false });
+  updateVisit(index, { start, history, outcomes, solvedIn: undefined, hasRunSolution: false, isOnBranch: false });
   // A lesson may have been saved between meeting its goals and the end of its story.
   updateVisit(index, { isStoryPlaying: isResumed && mustWatchToEnd(lesson, index), story: undefined });
   updateVisit(index, { isDone: step?.goals ? isResumed && wereGoalsMet() : !isDiagnosing(get()) });

@@ -21,8 +21,8 @@ export const hasLeftRecording = ({ state } = useRecording.getState()): boolean =
 let reported: string | undefined;
 
 /** The cluster must have just been loaded from the recording's start, with time paused. */
-export async function openRecording(recording: Recording): Promise<void> {
-  const { differences } = await call({ call: 'open-recording', recording });
+export async function openRecording(recording: Recording, { runsOnBranch = false } = {}): Promise<void> {
+  const { differences } = await call({ call: 'open-recording', recording, runsOnBranch });
   const key = differences.length > 0 ? JSON.stringify(recording) : undefined;
   if (key !== undefined && key !== reported) showReplayNotice({ match: 'different', differences });
   reported = key;

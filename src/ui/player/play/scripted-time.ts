@@ -1,4 +1,5 @@
 /** Lets time pass for a scene or a lecture's recording, in which it otherwise stands still. */
+import { create } from 'zustand';
 import type { Micros } from '../../../protocol/events.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { call, send } from '../../state/worker-client.ts';
@@ -8,6 +9,9 @@ export interface TimeSignals {
   /** Fast-forwards the rest of the run. */
   skip: AbortSignal;
 }
+
+/** `isPaused` is true while the user has stopped time that is meant to run. */
+export const useScriptedTime = create(() => ({ isPaused: false }));
 
 export const now = async (): Promise<Micros> => (await call({ call: 'moment' })).now;
 
@@ -35,11 +39,15 @@ function playUntil(until: Micros, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const end = (): void => {
       stopWatching();
+      useScriptedTime.setState({ isPaused: false });
       signal.removeEventListener('abort', end);
       send({ type: 'time', pauseAt: null, playing: false });
       resolve();
     };
-    const stopWatching = useCluster.subscribe(({ snapshot }) => (snapshot?.now ?? 0) >= until && end());
+    const stopWatching = useCluster.subscribe(({ snapshot, time }, before) => {
+      if ((snapshot?.now ?? 0) >= until) end();
+      else if (time.playing !== before.time.playing) useScriptedTime.setState({ isPaused: !time.playing });
+    });
     signal.addEventListener('abort', end);
   });
 }

@@ -28,6 +28,8 @@ export interface StepVisit {
   /** How the step's buttons have ended since it began. */
   outcomes: MoveOutcomes;
   hintsShown: number;
+  /** The student has left a chapter's recording. Next returns to it, whether or not the goals can still be met. */
+  isOnBranch?: boolean;
   /** Show me has run the solution since the step began, so its commands must not run again. */
   hasRunSolution: boolean;
 }
@@ -173,7 +175,8 @@ export function isAnswerRevealed(state: LessonState): boolean {
 
 export function canContinue(state: LessonState): boolean {
   if (state.stepIndex < state.reached) return true;
-  return isStepComplete(state) && !awaitsAnswer(state) && state.busy === null;
+  const isOver = isStepComplete(state) || visitOf(state).isOnBranch === true;
+  return isOver && !awaitsAnswer(state) && state.busy === null;
 }
 
 export function saveProgress(change: Partial<Progress>): void {
