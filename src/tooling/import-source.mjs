@@ -11,6 +11,18 @@ import { binaries } from './plugins/binaries.mjs';
 export const EXTERNAL = [/^node:/, /node_modules/, /^(?!@lingui\/core\/macro$|[a-z]:)[@a-z]/i];
 
 /**
+ * `ensure.mjs` finds the project's folder by its own place, so it must not move into the bundle.
+ * @type {import('rolldown').Plugin}
+ */
+const keepsRoot = {
+  name: 'keeps-root',
+  resolveId: {
+    filter: { id: /\/ensure\.mjs$/ },
+    handler: () => ({ id: new URL('ensure.mjs', import.meta.url).href, external: true }),
+  },
+};
+
+/**
  * @param {string} file Relative to the project's folder.
  * @param {import('rolldown').Plugin} language Puts its messages into a language.
  * @returns {Promise<any>} Its exports.
@@ -23,7 +35,7 @@ export async function importSource(file, language = englishMacros) {
   const bundle = await rolldown({
     input: resolve(root, file),
     platform: 'node',
-    plugins: [language, ...binaries],
+    plugins: [keepsRoot, language, ...binaries],
     external: EXTERNAL,
     logLevel: 'warn',
     checks: { bundlerTimings: false },
