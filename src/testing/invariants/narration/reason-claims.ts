@@ -5,6 +5,7 @@
 import type { PendingEvent } from '../../../engine/kernel/event-queue.ts';
 import { type Service, type TaskSpec, TaskState } from '../../../engine/store/objects.ts';
 import type { Decision } from '../../../protocol/decision.ts';
+import type { EventKind } from '../../../protocol/events.ts';
 import type { FindingOf, WaitCode } from '../../../protocol/finding.ts';
 import { durationValue, type Setting } from '../../../protocol/settings.ts';
 import type { Wait } from '../../../protocol/wait.ts';
@@ -114,10 +115,10 @@ export function decisionClaims({ subject, figures }: FindingOf<'setting-decided'
   };
 }
 
-function claimsOfOutcome({ outcome, subject, tasks: ids }: Decision, { truth, trace }: Observation): Claims {
+function claimsOfOutcome({ outcome, subject, setting, tasks: ids }: Decision, { truth, trace }: Observation): Claims {
   const service = truth.service(subject.id);
   const tasks = truth.tasks.filter(({ id }) => ids.includes(id));
-  const count = (kind: 'task.created' | 'service.update.started'): number =>
+  const count = (kind: EventKind): number =>
     trace.since(0, kind, ({ objects }) => objects.includes(`service:${subject.id}`)).length;
   switch (outcome) {
     case 'attempts-not-counted': {
@@ -127,7 +128,10 @@ function claimsOfOutcome({ outcome, subject, tasks: ids }: Decision, { truth, tr
     case 'failure-ignored':
     case 'failure-tolerated':
     case 'failure-unmonitored':
-      return { 'it has been updated': count('service.update.started') > 0 };
+      // The API starts a manual rollback, so the updater reports no start, and an earlier update may have replaced nothing.
+      return setting.name.startsWith('rollback')
+        ? { 'it has been rolled back': count('service.rolled-back') + count('service.update.rolled-back') > 0 }
+        : { 'it has been updated': count('service.update.started') > 0 };
     case 'not-moved':
       return {
         'a task of an older spec remains': tasks.some(({ specVersion }) => specVersion !== service?.specVersion),
