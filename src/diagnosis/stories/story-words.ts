@@ -9,7 +9,7 @@ import { acceptedRecap, changeRecap } from './accepted/words.ts';
 import { drainPhases, drainRecap } from './drain/words.ts';
 import { exitPhases, exitRecap } from './exit/words.ts';
 import { jobPhases, jobRecap } from './job/words.ts';
-import { headlineOf } from './joint/headline.ts';
+import { headlineOf, partsToTell } from './joint/headline.ts';
 import { coversAll, resultText, stepText } from './joint/words.ts';
 import { leaderPhases, leaderRecap, newClusterRecap } from './leader/words.ts';
 import { lossPhases, lossRecap } from './loss/words.ts';
@@ -35,9 +35,10 @@ const PHASES: PhaseTextBuilders = {
 
 /** For overlapping stories, the headline names all actions, and the second sentence has the step or the result. */
 export function describeStory(story: StoryView): CaptionText & { isJoint: boolean } {
-  const { phase, parts } = currentOf(story);
+  const { phase, parts: allParts } = currentOf(story);
   const text = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase);
-  if (!parts) return { ...text, isJoint: false };
+  if (!allParts) return { ...text, isJoint: false };
+  const parts = partsToTell(allParts);
   if (phase.is !== 'recap') return { ...captionLines(headlineOf(parts, false), stepText(phase, text)), isJoint: true };
   if (coversAll(phase.outcome, parts)) return { ...text, isJoint: true };
   const result = phase.outcome.is === 'quorum' ? text : captionLines('', resultText(parts));

@@ -123,7 +123,26 @@ test('a kill stays in the headline after its replacement is lost too', async () 
 
 test('two managers that take the quorum with them are named in each step', async () => {
   const reader = await read('!power-off node2', 'wait 5', '!power-off node3', 'wait 6');
-  expect(reader.caption).toMatch(/^node2 and node3 are powered off, and the quorum is lost\./);
+  expect(reader.caption).toMatch(/^The quorum is lost: node2 and node3 are powered off\./);
+});
+
+test.each([
+  ['a deployment', [docker('service create -d --name q --replicas 4 redis'), 'wait 0.3']],
+  ['a service that is stuck', [docker('service create -d --name q --constraint node.labels.a==b nginx'), 'wait 1']],
+  ['an update', [UPDATE, 'wait 1']],
+  ['a killed task', ['kill web.1', 'wait 1']],
+  ['a drain', [drain('node5')]],
+])('a lost quorum leads the headline, which leaves out %s', async (_, before) => {
+  const reader = await read(...before, '!power-off node2', 'wait 1', '!power-off node3', 'wait 2');
+  expect(reader.caption).toMatch(/^The quorum is lost: node2 and node3 are powered off\./);
+  await reader.player.pass(40);
+  expect(reader.caption).toMatch(/^With 1 of 3 managers in contact, the swarm accepts no changes\./);
+});
+
+test('a service whose task has finished as it should is not called stuck', async () => {
+  const create = docker('service create -d --name q --restart-condition none alpine true');
+  const reader = await read(create, 'wait 1', docker('service scale -d web=10'), 'wait 10');
+  expect(reader.caption).toMatch(/^q was deployed, and web was scaled\./);
 });
 
 test('more actions than a headline has room for are counted', async () => {

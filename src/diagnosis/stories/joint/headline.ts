@@ -1,6 +1,6 @@
 /**
  * Builds the headline of a joint story, which is the caption for several overlapping changes. It names or counts
- * everything affected, and changes only when an action begins, has to wait or ends.
+ * everything affected, unless the quorum is lost, and changes only when an action begins, has to wait or ends.
  */
 import { plural, t } from '@lingui/core/macro';
 import { type ActionKind, type StoryAction, type StoryPart, subjectsOf } from '../../../protocol/story.ts';
@@ -35,6 +35,16 @@ export const isLoss = ({ steps }: StoryPart): boolean => steps.includes('down');
 
 const OUTAGES: readonly ClauseKind[] = ['power', 'daemon', 'paused', 'cable', 'partition', 'down'];
 
+const RETURNS: readonly ClauseKind[] = ['return', 'heal', 'rejoined'];
+
+/** Without a quorum no change goes on, so the caption leaves out those of services and tasks, and drains. */
+export function partsToTell(parts: readonly StoryPart[]): readonly StoryPart[] {
+  if (!parts.some(({ steps }) => steps.includes('quorum-lost'))) return parts;
+  const isUnrelated = ({ kind }: StoryAction): boolean =>
+    kind in SERVICE_CLAUSES || kind === 'kill' || kind === 'drain';
+  return parts.filter(({ actions }) => !actions.every(isUnrelated));
+}
+
 /** Returns the first form that fits: a clause per kind of action, one clause for all outages, or only the names. */
 export function headlineOf(parts: readonly StoryPart[], isRecap: boolean): string {
   const lossClause = isRecap ? lossResult(parts) : null;
@@ -46,19 +56,23 @@ export function headlineOf(parts: readonly StoryPart[], isRecap: boolean): strin
     })),
   );
   const causes = all.filter(({ clause }) => clause !== 'no-quorum');
-  // The lost quorum follows from the other clauses, so it comes last.
-  const consequence = causes.length < all.length ? [clauseText('no-quorum', [])] : [];
-  const clausesBy = (kindOf: (clause: ClauseKind) => ClauseKind): string[] => [
-    ...[...Map.groupBy(causes, ({ clause }) => kindOf(clause))].map(([kind, alike]) =>
+  const missing = all.filter(({ clause }) => clause === 'no-quorum').map(({ name }) => name);
+  const quorum = missing.length > 0 ? [clauseText('no-quorum', [])] : [];
+  const clausesBy = (kindOf: (clause: ClauseKind) => ClauseKind): string[] =>
+    [...Map.groupBy(causes, ({ clause }) => kindOf(clause))].map(([kind, alike]) =>
       clauseText(kind, [...new Set(alike.map(({ name }) => name))]),
-    ),
-    ...consequence,
-  ];
+    );
+  const fits = (clauses: readonly string[]): boolean =>
+    clauses.length <= MAX_CLAUSES && clauses.join(' ').split(' ').length <= MAX_WORDS;
   const forms = [clausesBy((kind) => kind), clausesBy((kind) => (OUTAGES.includes(kind) ? 'out-of-contact' : kind))];
-  const brief = forms.find(
-    (clauses) => clauses.length <= MAX_CLAUSES && clauses.join(' ').split(' ').length <= MAX_WORDS,
-  );
-  return sentenceOf(brief ?? [summaryOf(actions), ...consequence], subjectsOf(actions));
+  const brief = forms.find((clauses) => fits([...quorum, ...clauses]));
+  // A lost quorum matters most, so it leads. A colon claims a cause, which only the loss of its managers is.
+  const explainsQuorum = causes.every(({ name, clause }) => missing.includes(name) && !RETURNS.includes(clause));
+  if (brief?.length && explainsQuorum) {
+    const reasons = joinClauses(brief);
+    return t`The quorum is lost: ${reasons}.`;
+  }
+  return sentenceOf([...quorum, ...(brief ?? [summaryOf(actions)])], subjectsOf(actions));
 }
 
 /** Picks the clause for an action by its story's state: "is being scaled" while open, and "was scaled" once done. */
@@ -85,11 +99,15 @@ function lossResult(parts: readonly StoryPart[]): ClauseKind {
   return parts.filter(isLoss).every(hasRecovered) ? 'recovered' : 'carries-on';
 }
 
-/** A name keeps its case at the start of the sentence. */
-function sentenceOf(clauses: readonly string[], names: readonly string[]): string {
+function joinClauses(clauses: readonly string[]): string {
   const earlier = clauses.slice(0, -1).join(', ');
   const last = clauses.at(-1) ?? '';
-  const text = earlier ? t`${earlier}, and ${last}` : last;
+  return earlier ? t`${earlier}, and ${last}` : last;
+}
+
+/** A name keeps its case at the start of the sentence. */
+function sentenceOf(clauses: readonly string[], names: readonly string[]): string {
+  const text = joinClauses(clauses);
   const beginsWithName = names.includes(text.split(/,? /)[0] ?? '');
   return `${beginsWithName ? text : text.charAt(0).toUpperCase() + text.slice(1)}.`;
 }

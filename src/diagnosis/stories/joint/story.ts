@@ -76,7 +76,9 @@ export function partsOf(group: readonly DetectedStory[], now: Micros): StoryPart
 }
 
 function stateOf(story: DetectedStory, now: Micros): StoryPart['state'] {
-  if (hasEnded(story)) return story.stuck ? 'stuck' : 'done';
+  // A mere note, such as a task that has finished as it should, holds nothing up.
+  if (hasEnded(story) && story.stuck) return story.stuck.finding.severity === 'note' ? 'superseded' : 'stuck';
+  if (hasEnded(story)) return 'done';
   if (isInProgress(story) || story.lastsUntil > now) return 'open';
   return story.isDone ? 'done' : 'superseded';
 }

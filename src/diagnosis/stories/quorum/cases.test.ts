@@ -62,7 +62,7 @@ testSentences([
   {
     name: 'all managers are disconnected',
     moves: ['!cable-cut node1', '!cable-cut node2', '!cable-cut node3', 'wait 2'],
-    says: /^node1, node2 and node3 are disconnected, and the quorum is lost/,
+    says: /^The quorum is lost, and node1, node2 and node3 are disconnected/,
   },
   {
     name: 'all managers are off',

@@ -99,7 +99,7 @@ testSentences([
     name: 'the services behind a dead gateway are not blamed, and no manager is needed',
     start: 'microservices',
     moves: [...VISITORS, '!power-off node2', 'wait 45', '!power-off node1', 'wait 20'],
-    says: /^.*the quorum is lost\. Visits fail, because demo_api-gateway\.1 and demo_viz\.1 were on node1\.$/m,
+    says: /^The quorum is lost.*\. Visits fail, because demo_api-gateway\.1 and demo_viz\.1 were on node1\.$/m,
   },
   {
     name: 'without a quorum, the other nodes keep answering',

@@ -209,7 +209,7 @@ test('a winner that loses its majority before its first commit is a leader that 
   const { world } = reader.player;
   while (world.snapshot().machines[1]!.raft!.role !== 'leader') world.advance(world.now + 200);
   await reader.play('!power-off node3', 'wait 6');
-  expect(reader.caption).toMatch(/the quorum is lost\. (?!node2 is the new leader)/);
+  expect(reader.caption).toMatch(/^The quorum is lost[^.]*\. (?!node2 is the new leader)/);
   expect(assess(world.snapshot()).quorum.staleLeader).toBe('node2');
 });
 

@@ -66,7 +66,7 @@ test.each([
       'wait 50',
     ],
     told: [
-      /^node3 and node2 have left the swarm, and the quorum is lost/,
+      /^The quorum is lost: node3 and node2 have left the swarm/,
       /accepts no changes/,
       /node1 forced a new cluster/,
       /^node3 and node2 have left the swarm, and node1 forced a new cluster\. The lost tasks run again/,
@@ -76,7 +76,7 @@ test.each([
     name: 'a worker that fails without a quorum',
     moves: ['!power-off node2', '!power-off node3', 'wait 35', '!power-off node4', 'wait 5'],
     told: [
-      /node4 are powered off, and the quorum is lost\. .*web\.5 has died on node4, and only a leader/,
+      /^The quorum is lost, and .*node4 are powered off\. .*web\.5 has died on node4, and only a leader/,
       /^The swarm has no quorum.* web\.5 has died on node4/,
     ],
     never: /Without node4|leader does not know/,
@@ -131,7 +131,7 @@ test.each([
       'wait 20',
     ],
     told: [
-      /^node1, node2 and node3 are locked, and the quorum is lost\. The swarm has no leader/,
+      /^The quorum is lost: node1, node2 and node3 are locked\. The swarm has no leader/,
       /accepts no changes\. node1, node2 and node3 are locked/,
     ],
     never: /rejoin|is starting/,
