@@ -4,7 +4,10 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect } from '@playwright/test';
+import { KeepPage } from './support/keep-page.ts';
 import { test } from './support/swarm-page.ts';
+
+const SINGLE_FILE = pathToFileURL(join(import.meta.dirname, '../dist/swarmscope.html')).href;
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -60,7 +63,7 @@ test('the content security policy blocks eval and injected scripts', async ({ sw
 
 test('the single-file build works from disk', async ({ swarm }) => {
   const { page } = swarm;
-  await swarm.open(`${pathToFileURL(join(import.meta.dirname, '../dist/swarmscope.html')).href}?start=1+2`);
+  await swarm.open(`${SINGLE_FILE}?start=1+2`);
   const terminal = await swarm.openTerminal('node1');
   await terminal.enter('docker service create -q -d --name api nginx:1.26');
   await swarm.advance(5);
@@ -89,4 +92,29 @@ test('the single-file build works from disk', async ({ swarm }) => {
     '@fontsource-variable/jetbrains-mono',
   ])
     expect(notices).toContain(`\n${name} `);
+});
+
+test('from a disk, the runs of What if play side by side @long', async ({ swarm, page }) => {
+  test.slow();
+  await swarm.open(SINGLE_FILE);
+  await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
+  await swarm.advance(30);
+  await page.getByRole('button', { name: 'What if…' }).click();
+  await page.getByRole('button', { name: 'Watch side by side' }).click({ timeout: 90_000 });
+  await page.getByRole('slider', { name: 'Time since the action' }).press('End', { timeout: 90_000 });
+  for (const side of [0, 1])
+    await expect(page.locator('dialog iframe').nth(side).contentFrame().locator('[data-caption]')).toContainText(
+      'All services run normally',
+    );
+});
+
+test('from a disk, Keep shows the picture of a chapter @long', async ({ swarm }) => {
+  test.slow();
+  await swarm.open(SINGLE_FILE);
+  await swarm.terminal('node1').enter('docker node update --availability drain node5');
+  await swarm.advance(20);
+  const keep = new KeepPage(swarm);
+  await keep.open();
+  await keep.show('Draining node5');
+  await expect(keep.chapter.locator('iframe')).toHaveCSS('opacity', '1', { timeout: 90_000 });
 });

@@ -19,7 +19,7 @@ export function startSavedPage(): void {
   unrendered = document.cloneNode(true) as Document;
   // A reload has the state of its activity. A learning platform may add parameters of its own.
   if (lessonOfSavedPage() === null || history.state !== null || location.hash !== '') return;
-  const namesOtherWork = /[?&](start|talk|scene|sheet|stack|compare|homework|embed|beside)\b/.test(location.search);
+  const namesOtherWork = /[?&](start|talk|scene|sheet|stack|compare|homework|embed)\b/.test(location.search);
   // The address that the lesson gets in one browser names nothing in another.
   const lesson = lessonInUrl(location.search);
   if (namesOtherWork || (lesson !== null && !lesson.startsWith('own-'))) return;

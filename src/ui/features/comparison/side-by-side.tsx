@@ -5,6 +5,7 @@ import { type ReactNode, useMemo } from 'react';
 import { TabList } from '../../components/tabs.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { showSide, useComparison } from '../../state/comparison.ts';
+import { frameSource } from '../../state/frame-source.ts';
 import { DifferenceMarks } from './difference-marks.tsx';
 import { differences, markTargetsOf } from './differences.ts';
 
@@ -58,7 +59,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
           <iframe
             key={count}
             title={t`The other side: ${rightName}`}
-            src={`${location.pathname}?beside`}
+            {...frameSource()}
             className="min-h-0 w-full flex-1"
           />
           {!snapshots && <p className="absolute inset-x-0 top-16 text-center text-t2">{t`Loading…`}</p>}

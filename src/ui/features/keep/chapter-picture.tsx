@@ -7,6 +7,7 @@ import { layersOf } from '../../../course/keep/write-lesson.ts';
 import type { LectureChapter, ReplayedChapter } from '../../../protocol/kept-lecture.ts';
 import { LoadingBar } from '../../components/progress-bar.tsx';
 import type { FigureCue, FigureReport } from '../../player/figure/figure-scene.ts';
+import { ownOrigin } from '../../state/own-origin.ts';
 
 /** The frame is laid out for a larger window, so that whole nodes fit. */
 const SCALED = 'size-[calc(100%/var(--scale))] scale-(--scale) [--scale:0.7] [@media(min-height:900px)]:[--scale:0.9]';
@@ -35,7 +36,8 @@ export function ChapterPicture({ link, chapter: { shown, follows }, replayed, pl
     return () => removeEventListener('message', receive);
   }, [link]);
   useEffect(() => {
-    if (isListening) frame.current?.contentWindow?.postMessage(cueOf({ shown, follows }, replayed, plays > 0), '/');
+    if (isListening)
+      frame.current?.contentWindow?.postMessage(cueOf({ shown, follows }, replayed, plays > 0), ownOrigin());
   }, [isListening, shown, follows, replayed, plays]);
   return (
     <>

@@ -14,6 +14,7 @@ import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { beginFigureStep } from '../../state/guide.ts';
 import { hidePageParts } from '../../state/hidden-parts.ts';
+import { ownOrigin } from '../../state/own-origin.ts';
 import { overridePresentationMode } from '../../state/settings.ts';
 import { dismissRecaps } from '../../state/stories.ts';
 import { fetchEventsSince, send } from '../../state/worker-client.ts';
@@ -24,7 +25,7 @@ export default function FigureControl(): null {
   return null;
 }
 
-const postToPage = (message: FigureReport): void => window.parent.postMessage(message, location.origin);
+const postToPage = (message: FigureReport): void => window.parent.postMessage(message, ownOrigin());
 
 function listenForCues(): () => void {
   const { branch } = useCluster.getState();
@@ -38,7 +39,7 @@ function listenForCues(): () => void {
     postToPage({ swarmscope: 'shows-cue' });
   };
   const receive = ({ source, origin, data }: MessageEvent<FigureCue | null>): void => {
-    if (source !== window.parent || origin !== location.origin || data?.swarmscope !== 'cue') return;
+    if (source !== window.parent || origin !== window.origin || data?.swarmscope !== 'cue') return;
     latest = data;
     // The steps that the reader scrolls past meanwhile are skipped.
     cueQueue = cueQueue.then(() => (data === latest ? applyCue(data) : undefined)).catch(reportError);

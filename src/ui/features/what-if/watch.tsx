@@ -12,6 +12,7 @@ import { decimalText } from '../../narration/time-text.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster, type ViewId } from '../../state/cluster-store.ts';
 import type { FrameControls } from '../../state/comparison.ts';
+import { frameSource } from '../../state/frame-source.ts';
 import { call, openComparisonPort } from '../../state/worker-client.ts';
 import { exportsOf } from '../../views/shared/export/both-sides.ts';
 import { sideBySide } from '../../views/shared/export/side-by-side.ts';
@@ -105,11 +106,7 @@ export function Watch({ title, question, dots, labels, measures, view, onBack }:
               measures={measures}
               elapsed={hasEnded ? Number.POSITIVE_INFINITY : elapsed}
             />
-            <iframe
-              title={names[index]}
-              src={`${location.pathname}?beside=${index}`}
-              className="min-h-0 w-full flex-1"
-            />
+            <iframe title={names[index]} {...frameSource(index)} className="min-h-0 w-full flex-1" />
           </section>
         ))}
         {!clock && !failure && <p className="absolute inset-x-0 top-1/2 text-center text-t2">{t`Loading…`}</p>}
