@@ -200,3 +200,52 @@ test('Alt+V works from the terminal, and a dialog is as large as the rest @long'
     await page.keyboard.press('Escape');
   }
 });
+
+test.describe('at 1280x720', () => {
+  test.use({ viewport: { width: 1280, height: 720 } });
+
+  test('the Application view shows all nine services above the terminal @long', async ({ swarm, page }) => {
+    const boxes = swarm.stage.locator('[data-ref^="service:"]');
+    const hidden = (): Promise<number> =>
+      boxes.evaluateAll((all) => {
+        const { bottom, right } = document.getElementById('stage')!.getBoundingClientRect();
+        return all.map((box) => box.getBoundingClientRect()).filter((box) => box.bottom > bottom || box.right > right)
+          .length;
+      });
+    await swarm.open('./?start=microservices&clients=visitors');
+    await swarm.run('node1', 'docker service scale -d demo_customers=10 demo_webapp=10');
+    await swarm.advance(30);
+    await page.keyboard.press('Alt+v');
+    await swarm.terminal('node1').waitForPrompt();
+    await page.getByRole('tab', { name: /Application/ }).click();
+    await expect.poll(() => boxes.count()).toBeGreaterThanOrEqual(9);
+    for (const [width, height] of [
+      [1280, 720],
+      [1024, 768],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await swarm.painted();
+      await expect.poll(hidden).toBe(0);
+    }
+  });
+
+  test("the time bar's tooltip closes while the teacher types, and stays closed @long", async ({ swarm, page }) => {
+    await page.clock.install();
+    await swarm.open();
+    await page.keyboard.press('Alt+v');
+    await swarm.terminal('node1').waitForPrompt();
+    await page.keyboard.type('docker-machine kill node4\n');
+    await expect(swarm.card('node4')).toContainText('Powered off');
+    await swarm.advance(5);
+    const outage = page.locator('[data-outage]').last();
+    await outage.hover();
+    await expect(page.getByRole('tooltip')).toBeVisible();
+    await page.keyboard.type('docker node');
+    await expect(page.getByRole('tooltip')).toBeHidden();
+    // The outage ends, and another mark takes its place under the resting pointer.
+    await swarm.advance(20);
+    await swarm.painted();
+    await page.clock.runFor(1000);
+    await expect(page.getByRole('tooltip')).toBeHidden();
+  });
+});

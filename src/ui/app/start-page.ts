@@ -5,6 +5,7 @@ import { showMyAppProject } from '../actions/my-app.ts';
 import { applyRequestedView, embeddedPartsIn } from '../actions/requested-view.ts';
 import { startSharing } from '../actions/share-link.ts';
 import { restoreAutoSpeed } from '../actions/time-control.ts';
+import { watchPointer } from '../components/resting-pointer.ts';
 import { startFollowingLiveHost } from '../features/terminal/terminal-host.ts';
 import { setWallClock } from '../narration/time-text.ts';
 import { isAutosaved } from '../state/activity/first-record.ts';
@@ -44,6 +45,7 @@ export function startPage(): void {
   const { link, cluster, loadCluster, earlyMessages, onWorkerError, scenarioFailure } = booted;
   if (cluster === 'linked') deferFirstCluster(loadCluster);
   startTheme();
+  watchPointer();
   startPresentationMode();
   startLayers(location.search);
   startTerminals();

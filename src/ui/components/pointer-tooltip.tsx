@@ -5,6 +5,7 @@
 import { type JSX, Suspense, useEffect, useId, useState } from 'react';
 import { FixedAnchor, type WindowBox } from './fixed-anchor.tsx';
 import { TooltipOverlay } from './lazy-overlays.ts';
+import { isPointerLeftAlone } from './resting-pointer.ts';
 import { HOVER_DELAY_MS } from './tooltip.tsx';
 
 /** Returns the tooltip's text, if any. `at` is in the window's pixels, and null for the keyboard's focus. */
@@ -75,7 +76,7 @@ function listen(find: HintFinder, onHint: (hint: Hint | null) => void): () => vo
   };
   const onMove = ({ pointerType, buttons, clientX: x, clientY: y }: PointerEvent): void => {
     // A press has answered what the hint would say, until the pointer moves on.
-    if (isNear(shownAt, x, y) || isNear(pressedAt, x, y)) return;
+    if (isNear(shownAt, x, y) || isNear(pressedAt, x, y) || isPointerLeftAlone()) return;
     pressedAt = null;
     hide();
     if (pointerType !== 'touch' && buttons === 0)

@@ -1,4 +1,4 @@
-/** A hint that appears on hover or keyboard focus, and closes on Escape or a press. */
+/** A hint that appears on hover or keyboard focus, and closes on a key or a press. */
 
 import {
   cloneElement,
@@ -12,6 +12,7 @@ import {
   useState,
 } from 'react';
 import { TooltipOverlay } from './lazy-overlays.ts';
+import { isPointerLeftAlone } from './resting-pointer.ts';
 import { shortcutName } from './shortcut.ts';
 
 export const HOVER_DELAY_MS = 450;
@@ -57,7 +58,8 @@ export function useTooltip(
     onPointerEnter(event) {
       triggerHandlers.onPointerEnter?.(event as never);
       const target = event.currentTarget;
-      if (event.pointerType === 'mouse') timer.current = setTimeout(() => setAnchor(target), HOVER_DELAY_MS);
+      if (event.pointerType !== 'mouse') return;
+      timer.current = setTimeout(() => isPointerLeftAlone() || setAnchor(target), HOVER_DELAY_MS);
     },
     onPointerLeave(event) {
       triggerHandlers.onPointerLeave?.(event as never);

@@ -6,6 +6,7 @@
 import { type CaptionChoice, chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import type { CaptionInput, CaptionTopic } from '../../../diagnosis/caption/caption-input.ts';
 import { describeFinding } from '../../../diagnosis/caption/finding-caption.ts';
+import { isRecapOld } from '../../../diagnosis/caption/old-recap.ts';
 import { withSecondLine } from '../../../diagnosis/caption/second-line.ts';
 import { describeStory } from '../../../diagnosis/stories/story-words.ts';
 import { type CaptionText, captionLines } from '../../../diagnosis/words/wording.ts';
@@ -24,6 +25,8 @@ import { describeHealthy, type IdleCaptionOptions } from './idle-caption.ts';
 export interface CaptionContext extends IdleCaptionOptions {
   level: NarratorLevel;
   isPlaying: boolean;
+  /** The page is in Presentation mode. */
+  isProjected?: boolean;
   /** The page has the buttons that deliver and drop held Raft messages. */
   hasMoves: boolean;
   /** The request that the user is following hop by hop. */
@@ -41,8 +44,16 @@ export interface Caption extends CaptionText, Partial<Pick<CaptionChoice, 'offer
 }
 
 export function captionOf(snapshot: Snapshot, context: CaptionContext): Caption {
-  const { followed, report, stepBeganAt } = context;
-  const choice = chooseCaption({ ...snapshot, isFollowing: followed !== null, reportAt: report?.at, stepBeganAt });
+  const { followed, report, stepBeganAt, isProjected, invites } = context;
+  // A teacher who lectures freely has moved on, while a learner or a talk's speaker may still need the recap.
+  const dropsRecap = isProjected && invites && isRecapOld(snapshot);
+  const choice = chooseCaption({
+    ...snapshot,
+    ...(dropsRecap && { story: null }),
+    isFollowing: followed !== null,
+    reportAt: report?.at,
+    stepBeganAt,
+  });
   const { topic, story, offer, told } = choice;
   const describe = DESCRIBERS[topic.is] as Describer<CaptionTopic['is']>;
   const text = withSecondLine(describe(topic, snapshot, context), choice, snapshot.findings ?? []);

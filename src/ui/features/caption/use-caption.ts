@@ -14,6 +14,7 @@ import { useFailureTest } from '../../state/failure-test.ts';
 import { followedIn } from '../../state/followed.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { useIsProjected } from '../../state/layers.ts';
 import { usePendingTerms } from '../../state/pending-terms.ts';
 import { useSettings } from '../../state/settings.ts';
 import { useShownStory } from '../../state/stories.ts';
@@ -49,13 +50,17 @@ export function useCaption(parts: StoryParts | null): Caption {
   return useReadingTime(latest, [parts, pendingTerms, ...Object.values(settings)]);
 }
 
-type CaptionSettings = Pick<CaptionContext, 'level' | 'invites' | 'isWatched' | 'hasMoves' | 'report' | 'stepBeganAt'>;
+type CaptionSettings = Pick<
+  CaptionContext,
+  'level' | 'invites' | 'isProjected' | 'isWatched' | 'hasMoves' | 'report' | 'stepBeganAt'
+>;
 
 function useCaptionSettings(): CaptionSettings {
   const branch = useCluster((state) => state.branch);
   return {
     level: useSettings((state) => state.narratorLevel),
     invites: !useIsGuided(),
+    isProjected: useIsProjected(),
     isWatched: !useCapability('virtualTime'),
     hasMoves: useHiddenParts(({ hidden }) => !hidden.includes('moves')),
     report: useFailureTest(({ isOpen, progress, result }) =>

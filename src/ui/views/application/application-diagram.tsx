@@ -1,9 +1,10 @@
 /**
  * Lays out and draws the Application view's diagram, centred in a container that scrolls if even the smallest layout
- * does not fit. A list of collapsible stacks begins at the top left instead, so that a title stays under the pointer.
+ * does not fit. On a projector it shrinks instead. A list of collapsible stacks begins at the top left instead, so that a title stays under the pointer.
  */
 import { type JSX, useCallback, useMemo, useRef } from 'react';
 import { useIsPhone } from '../../state/breakpoints.ts';
+import { useIsProjected } from '../../state/layers.ts';
 import { type Size, useElementSize } from '../shared/element-size.ts';
 import { useFailingServices } from '../shared/failing-services.ts';
 import { boxStyle, type Measure, type Polyline, translated } from '../shared/geometry.ts';
@@ -14,7 +15,7 @@ import { ScrollCue } from '../shared/scroll-cue.tsx';
 import { useCutStripHeight } from '../shared/tools/cut-strip.tsx';
 import { type Diagram, type Group, isLarge, type Link, linksOf, needsNetworkMarks } from './diagram.ts';
 import { graphOf, titleOf } from './graph.ts';
-import { layOut } from './layout/layout.ts';
+import { layOut, layOutWhole } from './layout/layout.ts';
 import type { GraphGroup, Layout, PlacedGroup } from './layout/types.ts';
 import { withoutEnds } from './line-geometry.ts';
 import { type Emphasis, LinkArrows } from './link-arrows.tsx';
@@ -62,11 +63,14 @@ export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom: userZo
   // The graph is rebuilt with every diagram; as text it can be compared.
   const graph = JSON.stringify(graphOf(diagram, collapsing?.collapsed ?? null, measure));
   const groups = useMemo(() => JSON.parse(graph) as GraphGroup[], [graph]);
-  const layout = useMemo(
-    () => (width > 0 ? layOut(groups, { width, height }, isLargeDiagram) : null),
-    [groups, width, height, isLargeDiagram],
-  );
-  const zoom = layout && !isLargeDiagram ? Math.max(scale, magnification(layout, space)) : scale;
+  const mustFit = useIsProjected() && !isLargeDiagram;
+  const { layout, shrinkage } = useMemo(() => {
+    if (width <= 0) return { layout: null, shrinkage: 1 };
+    if (mustFit) return layOutWhole(groups, { width, height });
+    return { layout: layOut(groups, { width, height }, isLargeDiagram), shrinkage: 1 };
+  }, [groups, width, height, isLargeDiagram, mustFit]);
+  const mayMagnify = layout && !isLargeDiagram && shrinkage === 1;
+  const zoom = mayMagnify ? Math.max(scale, magnification(layout, space)) : scale * shrinkage;
   const { followed } = emphasis;
   return (
     <div

@@ -73,6 +73,20 @@ export function layOut(groups: readonly GraphGroup[], size: Size, isLarge: boole
   return { width, height, ...style, groups: placed };
 }
 
+/** A projector's diagram shrinks through these scales. Below the last, nobody could read it. */
+const PROJECTED_SCALES = [1, 0.9, 0.8, 0.7, 0.6, 0.5];
+
+/** A class cannot scroll. Returns the layout of the largest scale at which all of it fits, or else of the smallest. */
+export function layOutWhole(groups: readonly GraphGroup[], size: Size): { layout: Layout; shrinkage: number } {
+  for (let index = 0; ; index++) {
+    const shrinkage = PROJECTED_SCALES[index]!;
+    const space = { width: size.width / shrinkage, height: size.height / shrinkage };
+    const layout = layOut(groups, space, false);
+    const fits = layout.width <= space.width && layout.height <= space.height;
+    if (fits || index === PROJECTED_SCALES.length - 1) return { layout, shrinkage };
+  }
+}
+
 /** Returns the cheapest option that fits, or else the one that overflows least. Scrolling sideways is much worse. */
 function bestOf<One extends Option>(options: readonly One[], space: Size): One {
   const overflow = ({ width, height }: Size): number =>

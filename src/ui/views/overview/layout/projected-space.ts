@@ -46,8 +46,9 @@ export function projected(model: OverviewModel, space: Space): [OverviewModel, S
   }
   const layers = model.layers.filter((layer) => !dropped.includes(layer));
   const hasArcs = layers.includes('managers');
-  // A task that only passes through the scheduler must not move the cards.
-  const pending = hasArcs && !model.only ? model.pending : model.pending.filter(({ unplaceable }) => unplaceable);
+  // A task that only passes through the scheduler must not move the cards, unless the caption speaks of it.
+  const showsAllPending = model.announcesPending || (hasArcs && !model.only);
+  const pending = showsAllPending ? model.pending : model.pending.filter(({ unplaceable }) => unplaceable);
   const hasTitle = pending.length > 0 || model.islands.length > 0 || model.following?.isExcerpt;
   const hasClients = layers.includes('clients');
   const hasSwarm = model.nodes.some(({ isInSwarm }) => isInSwarm);

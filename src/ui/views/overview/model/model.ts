@@ -7,6 +7,7 @@ import type { Drawing, Layer, RequestedDrawings } from '../../../../course/forma
 import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
 import { isOfSession } from '../../../../protocol/highlight.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { currentOf } from '../../../../protocol/story.ts';
 import { eventsUpTo, firstEventAt } from '../../../state/event-log.ts';
 import { USUAL_LAYERS } from '../../../state/layer-modes.ts';
 import { machineNamed } from '../../../state/rows.ts';
@@ -60,6 +61,8 @@ export interface OverviewModel extends ColumnPlan, Screen {
   nodes: NodeModel[];
   /** Tasks without a node, and those whose assignment has not left the leader. */
   pending: Tile[];
+  /** The caption's step speaks of tasks that have no node yet. */
+  announcesPending: boolean;
   raft: RaftModel | null;
   /** The host to which the sessions lead. */
   leader: string | null;
@@ -101,6 +104,9 @@ const TRAFFIC_FADING_DRAWINGS: readonly Drawing[] = [
   'volume',
   'secret',
 ];
+
+const announcesNewTasks = ({ story }: Snapshot): boolean =>
+  story ? ['created', 'down'].includes(currentOf(story).phase.is) : false;
 
 /**
  * `shown` has the rows that pass the user's filter. A drawing is on if its entry in `requested` is not undefined.
@@ -187,6 +193,7 @@ export function overviewModel(
     isProjected,
     nodes,
     pending: tiles.get(null) ?? [],
+    announcesPending: announcesNewTasks(snapshot),
     raft: raftOf(snapshot),
     leader,
     isLeaderOpen: showsComponents || loop !== null,
