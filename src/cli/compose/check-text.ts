@@ -72,12 +72,14 @@ function stackProblems(
   return [...serviceProblems(stack.value, positions), ...warnings];
 }
 
-/** Properties that stacks ignore. */
+/** Properties that stacks ignore. `build` still says how to make a service's image, and lacking one is an error. */
 function notes(config: Mapping, positions: SourcePositions): EditorProblem[] {
   const warn = (key: string, message: string): EditorProblem[] =>
     positions.ofServiceKey(key).map((line) => ({ line, severity: 'warning', message }));
   return [
-    ...unsupportedProperties([config]).flatMap((key) => warn(key, `Ignoring unsupported options: ${key}`)),
+    ...unsupportedProperties([config])
+      .filter((key) => key !== 'build')
+      .flatMap((key) => warn(key, `Ignoring unsupported options: ${key}`)),
     ...[...deprecatedProperties([config])].flatMap(([key, note]) =>
       warn(key, `Ignoring deprecated options: ${key}: ${note}`),
     ),

@@ -33,6 +33,10 @@ describe('the search', () => {
     expect(lessonsOn(query)).toContain(id);
   });
 
+  it('leads first to the page about an own application', () => {
+    expect(search.find('run my own app', SCOPES.course)[0]!.passage.address).toContain('my-app');
+  });
+
   it.each(['xyzzy', 'what is the'])('offers no lesson for %j', (query) => {
     expect(lessonsOn(query)).toEqual([]);
   });

@@ -20,6 +20,8 @@ test('the starter works at once, and an edit arrives as an update of its applica
     ],
   });
   await user.deploy();
+  const { contents = [] } = await user.call({ call: 'share', view: 'cluster' });
+  expect(contents.filter(({ is }) => is === 'replaced')).toEqual([]);
   await user.run('curl -s -d text=tea node2:8080');
   await user.write({ 'app.js': notesFiles['notes/app.js'].replace('My notes', 'Shopping') });
   await user.deploy();
