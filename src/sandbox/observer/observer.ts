@@ -123,7 +123,7 @@ export class Observer {
     this.#absentBefore = new Set(this.condition.absent);
     this.#data = new DataWatch(world);
     world.takeEvents();
-    this.look();
+    this.look(this.#first);
   }
 
   get short(): Count[] {
@@ -155,7 +155,8 @@ export class Observer {
   note(events: readonly TraceEvent[]): void {
     const relevant = events.filter(({ kind }) => MATTERS.test(kind));
     if (relevant.length === 0) return;
-    this.look(relevant.at(-1)!.at, relevant.findLast(({ kind }) => /^(manager\.leader|input)\./.test(kind))?.at);
+    const leaderAt = relevant.findLast(({ kind }) => /^(manager\.leader|input)\./.test(kind))?.at;
+    this.#assess(this.#world.snapshot(), relevant.at(-1)!.at, leaderAt);
     this.#data.note(relevant);
     for (const { kind, data, at } of relevant) {
       if (kind === 'node.state' && data.state === 'down' && data.hostname !== null) {
@@ -167,12 +168,16 @@ export class Observer {
     }
   }
 
-  /** Assesses the cluster. `at` is the time of the latest change, and `leaderAt` that of the latest one to the leader. */
-  look(at = this.#world.now, leaderAt = at): void {
+  /** Looks at the cluster now. The observers of one copy can share its snapshot. */
+  look(current = this.#world.snapshot()): void {
+    this.#assess(current, this.#world.now);
+  }
+
+  /** `at` is the time of the latest change, and `leaderAt` that of the latest one to the leader. */
+  #assess(current: Snapshot, at: Micros, leaderAt = at): void {
     for (const reason of new Set(this.snapshot.waits?.map((wait) => wait.reason)))
       this.#waited.set(reason, (this.#waited.get(reason) ?? 0) + at - this.#lookedAt);
     this.#lookedAt = at;
-    const current = this.#world.snapshot();
     this.condition = conditionOf(current);
     const { leader, absent } = this.condition;
     const { services, tasks } = this.snapshot;

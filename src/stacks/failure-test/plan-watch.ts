@@ -46,7 +46,7 @@ export function watchPlan(
   plan: Plan,
   judges: (serviceId: string) => boolean,
   loads: ReadonlyMap<number, Route>,
-): () => Observation | null {
+): (current?: Snapshot) => Observation | null {
   const { world } = trial;
   const quiet = plan.isBaseline ? QUIET_AT_START : QUIET;
   const measure = trafficMeter(loads);
@@ -70,15 +70,14 @@ export function watchPlan(
     areRequestsFailing: () => failing.length > 0,
     isFinal: plan.isFinal ? finalByPlan(plan) : finalByDiagnosis(trial, plan),
   });
-  return () => {
-    const current = world.snapshot();
+  return (current = world.snapshot()) => {
     isActing = steps?.next().done === false;
     const traffic = measure(current);
     // A proxy that has lost one of many backends fails only now and then.
     failing = traffic.flatMap(({ route, lostAt }) =>
       world.now - Math.max(...lostAt) < quiet + QUIET / 2 ? route : [],
     );
-    observer.look();
+    observer.look(current);
     if (!observer.isOver()) return null;
     const { snapshot, short, lows, completeSince: recoveredAt } = observer;
     return {

@@ -77,7 +77,7 @@ async function runRound(plans: readonly Plan[], baseline: Baseline, outcomes: Ma
     const snapshot = world.snapshot();
     writers.note(snapshot);
     for (const { plan, judges, look } of watches) {
-      const observation = outcomes.has(plan) ? null : look();
+      const observation = outcomes.has(plan) ? null : look(snapshot);
       if (!observation) continue;
       throwIfRefused(trial, plan.title);
       const own = markers.filter(({ serviceId }) => judges(serviceId));
