@@ -203,6 +203,7 @@ export const BUILT_IN: Readonly<Record<'values' | 'secrets' | 'words', readonly 
     "db,",
     "db.",
     "db:6379",
+    "deb.debian.org",
     "debug",
     "deploy",
     "deploying applications",

@@ -19,7 +19,15 @@ const FOLDERS = ['src/content/lessons/course', 'src/content/talks/scenes'];
 const UNWRITTEN = ['/', '/favicon.ico', 'vote=a', 'vote=b', 'exit'];
 
 /** The commands of these compute values, as `sed` and loops do. `shared-whole.test.ts` says when one is missing here. */
-const PLAYED = ['blog', 'dns-round-robin', 'drupal-and-postgres', 'final-project', 'health', 'swarm-classic'];
+const PLAYED = [
+  'blog',
+  'dns-round-robin',
+  'drupal-and-postgres',
+  'final-project',
+  'health',
+  'patch-nodes',
+  'swarm-classic',
+];
 
 /** Prose is left out, so that rewording a lesson does not change the list. */
 function workOf({ start, setup = [], steps }: Lesson): unknown {
