@@ -45,8 +45,8 @@ test('a folder is edited beside the picture, and unsaved text survives a reload'
   await expect(page.getByText('Saved on node1')).toBeVisible();
   await page.keyboard.type(' and not');
   await tab(page, 'Dockerfile').click();
-  await swarm.run('node1', 'echo USER node >> shop/Dockerfile');
-  await textOf(page).click();
+  await terminal.enter('echo USER node >> Dockerfile');
+  await swarm.advance(0.1);
   await expect(textOf(page)).toContainText('USER node');
 
   await page.reload();
@@ -66,4 +66,33 @@ test('a host without power refuses to save, and the text waits for it @long', as
   await button(page, 'Save').click();
   await expect(page.getByText('Saved on node1')).toBeVisible();
   expect((await swarm.run('node1', 'cat ~/shop/notes')).screen).toBe('mine');
+});
+
+test('errors stand at their line, and services and tasks lead to each other @long', async ({ swarm, page }) => {
+  const terminal = await openShop(swarm, {
+    'stack.yml': `${STACK}  app:\n    image: app:1\n    deploy:\n      mode: global\n`,
+    'app.js': 'const a = 1;\nstart(a);\n',
+    Dockerfile: 'FROM node:26-alpine\nCOPY ap.js /app/\nCMD ["node", "/app/app.js"]\n',
+  });
+  const [marked, message] = [page.locator('.cm-marked'), page.locator('.cm-message')];
+  await terminal.enter('docker build -t app:1 .');
+  await swarm.advance(60);
+  await expect(marked).toHaveText('COPY ap.js /app/');
+  await expect(message).toContainText('COPY failed');
+  await expect(terminal.input).toBeFocused();
+
+  await terminal.enter('sed -i s/ap.js/app.js/ Dockerfile && docker build -t app:1 .');
+  await swarm.advance(30);
+  await terminal.enter('docker stack deploy -d -c stack.yml shop');
+  await swarm.advance(60);
+  await expect(marked).toHaveText('start(a);');
+  await expect(message).toHaveText('ReferenceError: start is not defined');
+
+  await tab(page, 'stack.yml').click();
+  await expect(page.getByRole('list', { name: 'Problems' })).toContainText('app.js:2');
+  await page.locator('.cm-line', { hasText: 'redis' }).hover();
+  const cache = (await swarm.snapshot()).tasks.find(({ serviceName }) => serviceName === 'shop_cache')!;
+  await expect(page.locator('[data-spotlight]')).toHaveAttribute('data-spotlight', new RegExp(`task:${cache.id}`));
+  await tab(page, 'Dockerfile').click();
+  await expect(page.locator('[data-spotlight]')).toHaveCount(0);
 });

@@ -43,8 +43,8 @@ export interface WorkspaceState extends WorkspacePlace {
   drafts: readonly Draft[];
   /** The marks in this folder, by who has set them. */
   marks: Readonly<Record<string, readonly LineMark[]>>;
-  /** What the editor does once it shows `file`: it takes the focus, and goes to the line if there is one. */
-  request: { line?: number | undefined } | null;
+  /** What the editor does once it shows `file`: it takes the focus, goes to `line`, and shades it up to `lastLine`. */
+  request: { line?: number | undefined; lastLine?: number; keepsFocus?: true } | null;
   /** The last message about the file in front, such as why it was not saved. */
   status: string;
   /** The folder that was asked for by name. Without one, the workspace opens where the terminal is. */
@@ -232,14 +232,16 @@ export async function saveFile(file: string): Promise<string | null> {
   const saved = { host: state.host, path: pathIn(state.folder, file), text: textOf(state, file) };
   const { failure } = await call({ call: 'write-file', ...saved });
   if (failure === null) noteSaved(saved);
-  else setStatus(failure);
+  setStatus(failure ?? '');
   return failure;
 }
 
 /** Saves the folder's unsaved files. Resolves to the first failure, or to null. */
 export async function saveAllFiles(): Promise<string | null> {
   const failures = await Promise.all(unsavedFiles(get()).map(saveFile));
-  return failures.find((failure) => failure !== null) ?? null;
+  const first = failures.find((failure) => failure !== null) ?? null;
+  setStatus(first ?? '');
+  return first;
 }
 
 export const setStatus = (status: string): void => set({ status });

@@ -36,9 +36,9 @@ import { call } from '../../state/worker-client.ts';
 import { pathIn, replaceText, takeRequest, textOf, useWorkspace, type WorkspaceState } from '../../state/workspace.ts';
 import { editorHighlighting, editorTheme } from './editor-theme.ts';
 import { isYaml, languageOf } from './languages.ts';
-import { lineMarks, setMarks } from './line-marks.ts';
+import { lineMarks, setMarks, shadedLines, shadeLines } from './line-marks.ts';
 import { type EditorActions, paneOf, panes } from './panes.ts';
-import { pointingAtServices } from './service-lines.ts';
+import { pointingAtServices } from './service-pointer.ts';
 import { changeBetween } from './text-change.ts';
 import { newlineInYaml } from './yaml-enter.ts';
 
@@ -112,7 +112,8 @@ function followWorkspace(view: EditorView): () => void {
     // Going to a line moves the cursor, so it does not wait for a render: a key could come first.
     const request = takeRequest();
     if (request?.line !== undefined) toLine(view, request.line);
-    if (request) view.focus();
+    if (request?.line && request.lastLine) view.dispatch({ effects: shadeLines.of([request.line, request.lastLine]) });
+    if (request && !request.keepsFocus) view.focus();
   };
   update();
   // The editor reports a change in the middle of its own update, during which it accepts no other.
@@ -148,6 +149,7 @@ function initialState(shown: WorkspaceState, opened: EditorDocument | undefined,
       highlightActiveLine(),
       highlightActiveLineGutter(),
       lineMarks,
+      shadedLines,
       history(),
       drawSelection(),
       bracketMatching(),

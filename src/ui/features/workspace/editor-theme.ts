@@ -41,7 +41,8 @@ export const editorTheme = EditorView.theme({
   '.cm-searchMatch.cm-searchMatch-selected *': { color: 'var(--on-inverse)' },
   '.cm-activeLine': { backgroundColor: 'transparent' },
   '&.cm-focused .cm-activeLine': { backgroundColor: 'color-mix(in srgb, var(--raise) 55%, transparent)' },
-  '.cm-content .cm-line:is(.cm-marked, :has(.cm-lintRange-error))': { backgroundColor: FAULT_TINT },
+  '&.cm-editor .cm-line.cm-shaded': { backgroundColor: 'var(--raise)' },
+  '&.cm-editor .cm-line:is(.cm-marked, :has(.cm-lintRange-error))': { backgroundColor: FAULT_TINT },
   // It wraps at the editor's edge, however long the longest line is.
   '.cm-message': {
     backgroundColor: FAULT_TINT,

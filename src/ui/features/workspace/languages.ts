@@ -7,9 +7,11 @@ import type { Extension } from '@codemirror/state';
 
 export const isYaml = (name: string): boolean => /\.ya?ml$/i.test(name);
 
+export const isDockerfile = (name: string): boolean => /(^|[/.])(docker|container)file(\.[^/]*)?$/i.test(name);
+
 export function languageOf(name: string): Extension {
   if (isYaml(name)) return yaml();
   if (/\.[cm]?js$/i.test(name)) return javascriptLanguage;
   if (/\.json$/i.test(name)) return javascriptLanguage.configure({ top: 'SingleExpression' });
-  return /(^|[/.])(docker|container)file(\.[^/]*)?$/i.test(name) ? StreamLanguage.define(dockerFile) : [];
+  return isDockerfile(name) ? StreamLanguage.define(dockerFile) : [];
 }

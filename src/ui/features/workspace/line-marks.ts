@@ -48,3 +48,17 @@ export const lineMarks = StateField.define({
   },
   provide: (field) => EditorView.decorations.from(field, ({ shown }) => shown),
 });
+
+export const shadeLines = StateEffect.define<[first: number, last: number]>();
+
+/** Shows which lines were asked for, until the user moves the cursor or types. */
+export const shadedLines = StateField.define({
+  create: () => Decoration.none,
+  update(shown, { effects, newDoc, docChanged, selection }) {
+    const [first, last] = effects.find((effect) => effect.is(shadeLines))?.value ?? [];
+    if (!first || !last) return docChanged || selection ? Decoration.none : shown;
+    const lines = Array.from({ length: Math.min(last, newDoc.lines) - first + 1 }, (_, n) => newDoc.line(first + n));
+    return Decoration.set(lines.map(({ from }) => Decoration.line({ class: 'cm-shaded' }).range(from)));
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});

@@ -13,6 +13,7 @@ import { closeWorkspace, pathIn, refreshFiles, useWorkspace } from '../../state/
 import { EditorPane } from './editor-pane.tsx';
 import { FileTabs } from './file-tabs.tsx';
 import { Footer } from './footer.tsx';
+import { markErrors } from './mark-errors.ts';
 
 interface WorkspaceProps {
   /** It is a tab of the dock, and fills a window that has no room for one. Otherwise it fills its column. */
@@ -82,15 +83,19 @@ export function Workspace({ isTab, panel, actions }: WorkspaceProps): JSX.Elemen
 
 const REFRESH_MS = 300;
 
-/** Reads the folder whenever a command may have changed it. Returns true once it has been read. */
+/** Reads the folder and marks its errors whenever a command may have changed them. Returns true once it has been read. */
 function useFreshFiles(): boolean {
   const [hasRead, setHasRead] = useState(false);
   useEffect(() => {
-    void refreshFiles().then(() => setHasRead(true));
-    const refresh = throttled<void>(() => void refreshFiles(), REFRESH_MS);
+    const read = (): Promise<void> => refreshFiles().then(markErrors);
+    void read().then(() => setHasRead(true));
+    const refresh = throttled<void>(() => void read(), REFRESH_MS);
     const stops = [
       onTerminalOutput(() => refresh()),
-      useCluster.subscribe(({ eventsVersion }, before) => eventsVersion !== before.eventsVersion && refresh()),
+      useCluster.subscribe(({ eventsVersion, snapshot }, before) => {
+        if (eventsVersion !== before.eventsVersion || snapshot?.commands !== before.snapshot?.commands) refresh();
+      }),
+      useWorkspace.subscribe(({ files }, before) => files !== before.files && refresh()),
       refresh.cancel,
     ];
     return () => {
