@@ -33,7 +33,7 @@ testSentences([
   {
     name: 'a crash loop outlasts the quorum',
     moves: [
-      docker('service create -d --name x alpine false'),
+      docker('service create -d --name x postgres'),
       'wait 20',
       '!power-off node2',
       '!power-off node3',
