@@ -244,8 +244,10 @@ test.describe('at 1280x720', () => {
     await expect(page.getByRole('tooltip')).toBeHidden();
     // The outage ends, and another mark takes its place under the resting pointer.
     await swarm.advance(20);
-    await swarm.painted();
-    await page.clock.runFor(1000);
-    await expect(page.getByRole('tooltip')).toBeHidden();
+    for (let frame = 0; frame < 3; frame++) {
+      await page.clock.runFor(1000);
+      await swarm.painted();
+    }
+    expect(await page.getByRole('tooltip').count()).toBe(0);
   });
 });
