@@ -4,8 +4,9 @@ import { expect, test } from 'vitest';
 import { caveatsOf } from '../../diagnosis/what-if/caveats.ts';
 import { sampleOf } from '../../diagnosis/what-if/differences.ts';
 import type { Measure } from '../../protocol/outcome.ts';
-import type { Answer, Timing } from '../../protocol/what-if.ts';
+import { type Answer, FAILURE_KINDS, type Timing } from '../../protocol/what-if.ts';
 import { measureTitle } from '../../ui/features/what-if/answer-words.ts';
+import { failureLines } from '../../ui/features/what-if/failures.ts';
 import { verdictOf } from '../../ui/features/what-if/verdict.ts';
 import { connect } from './page-calls.ts';
 
@@ -160,6 +161,16 @@ test.each<[string, string, string[], Timing, RegExp, RegExp, boolean]>([
     expect.stringMatching(reason),
     isHarmful,
   ]);
+});
+
+test.each(FAILURE_KINDS)('the failure %s of the menus can be tried, and is known again', async (kind) => {
+  const circumstancesOf = async (instead?: string[]) => {
+    const question = { subject: { is: 'scenario', setup: [], action: [KILL] }, changes: [], instead } as const;
+    return (await call({ call: 'what-if-circumstances', question })).circumstances!;
+  };
+  const failure = { kind, target: kind === 'container-crash' ? 'web' : 'node5' };
+  const other = await circumstancesOf(failureLines(failure, await circumstancesOf()));
+  expect([other.failure, other.run.disturbed, other.run.error]).toEqual([failure, ['web'], undefined]);
 });
 
 test('an unknown fault is refused with the names of those that exist', async () => {

@@ -1,7 +1,7 @@
 /** Lets a question be about another failure: another node or service, or another kind of failure. */
 import { t } from '@lingui/core/macro';
 import { shortList } from '../../../diagnosis/words/wording.ts';
-import { writeFault } from '../../../protocol/fault-syntax.ts';
+import { faultFromArguments, writeFault } from '../../../protocol/fault-syntax.ts';
 import {
   type Answer,
   type Circumstances,
@@ -44,11 +44,14 @@ export function anotherFailure({ nodes, targets, failure }: Circumstances): Fail
 export function failureLines({ target, kind }: Failure, { hosts, containers }: Circumstances): string[] | undefined {
   if (kind !== 'container-crash') {
     if (!hosts.includes(target)) return undefined;
-    return [kind === 'drain' ? `docker node update --availability drain ${target}` : `!${kind} ${target}`];
+    return [kind === 'drain' ? `docker node update --availability drain ${target}` : faultLine(kind, target)];
   }
   const container = containers.find(({ service }) => service === target);
-  return container && [`!${kind} ${container.host} ${container.name}`];
+  return container && [faultLine(kind, container.host, container.name)];
 }
+
+/** A line has to spell out the arguments that have a default. */
+const faultLine = (kind: string, ...args: string[]): string => `!${writeFault(faultFromArguments(kind, args))}`;
 
 /** Returns the lines of a fault that has no menus, such as a slow disk, on another host. */
 export function linesHitting(target: string | undefined, { fault, hosts }: Circumstances): string[] | undefined {
