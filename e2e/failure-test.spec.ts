@@ -74,7 +74,7 @@ test('a failure leads to its line, and the edited file is tested again', async (
   await page.keyboard.insertText('constraints: []');
   await page.keyboard.press('Control+s');
   await expect(panel).toContainText('An edit counts only once it is deployed.');
-  await panel.getByRole('button', { name: 'Import and test' }).click();
+  await panel.getByRole('button', { name: 'Deploy and test' }).click();
   await expect(panel).toContainText('found no error and 1 risk');
   await expect(panel).not.toContainText('db does not recover');
   await expect(panel).not.toContainText('An edit counts');
@@ -151,7 +151,7 @@ test('Apply and Undo overwrite no edit, and Undo outlives Cancel but not the clu
   await expect(panel).toContainText('you have edited shop.yml since Apply');
   await button(panel, 'Apply').click();
   await expect(panel).toContainText('you have edited shop.yml since the test');
-  await button(panel, 'Import and test').click();
+  await button(panel, 'Deploy and test').click();
   await button(panel, 'Export').waitFor();
   await expect(button(panel, 'Undo')).toBeHidden();
   expect(await fileOf(swarm)).toContain('# mine');

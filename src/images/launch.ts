@@ -295,6 +295,10 @@ export function runsStandIn(container: Container): boolean {
   return serverIn(container)?.name === standIn.name;
 }
 
+export function runsOwnCode(container: Container): boolean {
+  return serverIn(container)?.name === NODE;
+}
+
 export function ownPageOf(container: Container): string | undefined {
   const server = serverIn(container);
   return server?.name === OWN_PAGE ? (server.state as Site | null)?.file : undefined;

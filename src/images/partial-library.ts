@@ -21,7 +21,7 @@ import { exampleRequests } from './examples/example-requests.ts';
 import { visitsOf } from './examples/visits.ts';
 import { excusesCheck } from './excused-checks.ts';
 import { inferWiring } from './inference/infer-wiring.ts';
-import { heldBy, ownPageOf, recordsOf, runsServer, runsStandIn } from './launch.ts';
+import { heldBy, ownPageOf, recordsOf, runsOwnCode, runsServer, runsStandIn } from './launch.ts';
 import { loadedBuilder, programNamed, unreplicatedData } from './program-registry.ts';
 import { programFor } from './programs.ts';
 import { definedFailures, definesFailures } from './servers/defined-failures.ts';
@@ -62,6 +62,7 @@ export const imageLibrary: ImageLibrary = {
   followsExpose,
   runsRegistry,
   ownPageOf,
+  runsOwnCode,
   finishesOn,
   keepAliveOf,
   routesOf,

@@ -32,6 +32,7 @@ import {
   webRoute,
 } from './call-fields.ts';
 import type { ChallengeRecording, ChallengeReplay } from './challenge.ts';
+import { type Checklist, PROMISES, type Remedies } from './checklist.ts';
 import type { DebugInfo } from './debug-info.ts';
 import type { EditorAnswer, EditorQuestion, TextQuestion } from './editor.ts';
 import type { Micros, TraceEvent } from './events.ts';
@@ -300,6 +301,17 @@ export const CALLS = {
     maxOutage: v.optional(v.pipe(v.number(), v.minValue(0))),
     failOn: v.optional(v.picklist(['error', 'risk'])),
   }).answers<{ report: FailureReport | null }>(),
+  /**
+   * Runs the failure test for the checklist while time goes on, and posts `checklist-progress` with the `ticket`. The next
+   * such call cancels it and its remedies. Then the result is null.
+   */
+  checklist: call({ ticket: integer() }).answers<{ checklist: Checklist | null }>(),
+  /** Tries the remedies for a promise that the latest checklist has found broken. */
+  'promise-remedies': call({ promise: v.picklist(PROMISES) }).answers<{ found: Remedies | null }>(),
+  /** Carries out one of the checklist's experiments in a new branch of the cluster, and plays it. */
+  'watch-breach': call({ experiment: text }),
+  /** The stack files that were deployed last, as they are now, and the command that deploys them again. */
+  'stack-source': call({}).answers<{ host: string; command: string; texts: Record<string, string> }>(),
   /** The files that a problem's fix in the latest failure test changes, as they were tested and with the fix. */
   'fixed-files': call({ problem: text }).answers<{ before: Record<string, string>; after: Record<string, string> }>(),
   /**

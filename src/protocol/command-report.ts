@@ -93,6 +93,8 @@ export interface DeployedService extends Omissions {
 export interface DeployedFile {
   stack: string;
   paths: readonly string[];
+  /** Where the command ran. Absent: the home folder. */
+  directory?: string;
   /** `name` has no prefix. `replicas` is absent if the file gives none. `before` is the count before the deployment. */
   services: readonly { name: string; replicas?: number; before?: number }[];
   /** Absent: none. */

@@ -24,7 +24,7 @@ export interface FailureTestOptions {
   failOn?: Severity;
 }
 
-/** A line of a stack file. `file` is a key of `Start.files`, and lines count from 1. */
+/** A line of a stack file. `file` is absolute or below the home folder, and lines count from 1. */
 export interface FilePlace {
   file: string;
   line: number;
@@ -44,7 +44,7 @@ export interface Failure {
   remedy: string;
   /** The finding that gives the cause and the remedy. Null if the diagnosis has none. */
   finding: FindingCode | null;
-  /** Null if the service does not come from an imported file. */
+  /** Null if the service does not come from the stack files that were deployed last. */
   place: FilePlace | null;
   /** The assumptions without which it might not have happened. */
   restsOn: readonly Premise[];

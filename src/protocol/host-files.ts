@@ -75,8 +75,13 @@ export interface SwarmFile {
   text: string | null;
 }
 
+/** The user's home folder on every host. */
+export const HOME = '/home/docker';
 export const VOLUMES_DIRECTORY = '/var/lib/docker/volumes';
 export const HOSTS_FILE = '/etc/hosts';
+
+/** Returns the absolute form of a path that is absolute or below the home folder. */
+export const homePath = (path: string): string => (path.startsWith('/') ? path : `${HOME}/${path}`);
 
 /** Returns a volume's mount point on its host. */
 export const volumePath = (volume: string): string => `${VOLUMES_DIRECTORY}/${volume}/_data`;

@@ -223,6 +223,8 @@ export interface ContainerView {
   standInPorts?: readonly number[];
   /** The source file of the user's own page, while the container serves it. */
   ownPage?: string;
+  /** True while the user's own program really runs. */
+  ownCode?: true;
   /** The data of a running database or queue. */
   holds?: HeldData;
   /** The settings that define its behaviour, as `name: value`. Absent if it has none. */

@@ -7,6 +7,7 @@
 import type { SavedView } from './autosave.ts';
 import type { Beat } from './beat.ts';
 import type { CALLS } from './calls.ts';
+import type { Checklist, PromiseId, Remedy } from './checklist.ts';
 import type { EditorDocument } from './editor.ts';
 import type { EventId, Micros, TraceEvent } from './events.ts';
 import type { FailureTestProgress } from './failure-test.ts';
@@ -294,6 +295,8 @@ export type WorkerMessage =
   | { type: 'opening'; world: OpeningWorld | null }
   | { type: 'sheet-verdict'; run: string; verdict: PartVerdict }
   | { type: 'failure-test-progress'; progress: FailureTestProgress }
+  | { type: 'checklist-progress'; ticket: number; checklist: Checklist }
+  | { type: 'remedies-progress'; ticket: number; promise: PromiseId; remedies: readonly Remedy[] }
   | { type: 'what-if-progress'; ticket: number; answer: Answer }
   /** The cluster continues in this autosave entry. */
   | { type: 'entry'; id: string }

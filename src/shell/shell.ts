@@ -4,6 +4,7 @@
  */
 
 import type { CancelSignal } from '../protocol/api.ts';
+import { HOME } from '../protocol/host-files.ts';
 import { builtins } from './builtins/registry.ts';
 import { Interpreter } from './interpreter/interpreter.ts';
 import { type Descriptor, type Io, withDescriptor } from './interpreter/io.ts';
@@ -27,7 +28,7 @@ export interface ShellIo {
   signal: CancelSignal;
 }
 
-export const HOME = '/home/docker';
+export { HOME };
 
 /** The variables that a new shell exports. */
 export function loginEnvironment(host: string): ReadonlyMap<string, string> {

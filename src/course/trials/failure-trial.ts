@@ -15,8 +15,8 @@ const TRUSTED_LABELS: readonly (keyof Behaviour)[] = ['accept', 'data', 'exclusi
 
 export async function tryFailures(sandbox: Sandbox): Promise<Verdict> {
   const { world, platform } = sandbox;
-  // `disk` is where the test reads the stack files, to try out fixes to them. A goal needs only the verdict, so it has none.
-  const testOptions = { world, start: world.start, disk: undefined, platform };
+  // A goal needs only the verdict, so the test gets no shells with which to try remedies.
+  const testOptions = { world, start: world.start, platform };
   const { report } = (await runFailureTest({ ...testOptions, onProgress: () => {}, isCancelled: () => false }))!;
   await rejectTrustedLabels(sandbox);
   // A goal judges this cluster, which runs Docker 28.

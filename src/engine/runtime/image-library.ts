@@ -91,6 +91,8 @@ export interface ImageLibrary {
   runsRegistry(container: Container): boolean;
   /** Returns the source file of the user's own page, if the container serves one. */
   ownPageOf(container: Container): string | undefined;
+  /** Returns true while the container's server is the user's own program. */
+  runsOwnCode(container: Container): boolean;
   /** Returns true if the container's server finishes its requests before it acts on this signal. */
   finishesOn(container: Container, image: Image | undefined, signal: string): boolean;
   /** Returns how long the container's server keeps an idle HTTP connection, or undefined if it sets no known limit. */

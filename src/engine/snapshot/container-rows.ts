@@ -26,17 +26,19 @@ export function containerViews(
     const shown = known[views.length];
     const isStandIn = library.runsStandIn(container);
     const ownPage = library.ownPageOf(container);
+    const ownCode = library.runsOwnCode(container) || undefined;
     const holds = keep(shown?.holds, library.heldBy(container));
     const routes = keep(shown?.routes, library.routesOf(container));
     const upstreams = keep(shown?.upstreams, library.upstreamsOf(container));
     const isCurrent =
       shown &&
       shown.ownPage === ownPage &&
+      shown.ownCode === ownCode &&
       shown.holds === holds &&
       shown.routes === routes &&
       shown.upstreams === upstreams &&
       describes(shown, container, isStandIn);
-    views.push(isCurrent ? shown : containerView(container, isStandIn, { ownPage, holds, routes, upstreams }));
+    views.push(isCurrent ? shown : containerView(container, isStandIn, { ownPage, ownCode, holds, routes, upstreams }));
   }
   return keepList(known, views);
 }
@@ -44,7 +46,13 @@ export function containerViews(
 function containerView(
   container: Container,
   isStandIn: boolean,
-  { ownPage, holds, routes, upstreams }: Pick<ContainerView, 'ownPage' | 'holds' | 'routes' | 'upstreams'>,
+  {
+    ownPage,
+    ownCode,
+    holds,
+    routes,
+    upstreams,
+  }: Pick<ContainerView, 'ownPage' | 'ownCode' | 'holds' | 'routes' | 'upstreams'>,
 ): ContainerView {
   const { id, config, state, exitCode, taskId, startedAt, finishedAt } = container;
   const stopping = pendingStop(container);
@@ -70,6 +78,7 @@ function containerView(
     ...(taskId === null && strayOptionIn(config.command)),
     ...behaviourView(container, isStandIn),
     ...(ownPage && { ownPage }),
+    ...(ownCode && { ownCode }),
     ...(container.wasOverloaded && { wasOverloaded: true }),
     ...(holds && { holds }),
     ...(routes && { routes }),

@@ -2,6 +2,7 @@
 
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { createCluster } from '../../images/clusters.ts';
+import type { Checklist } from '../../protocol/checklist.ts';
 import type { FailureTestProgress } from '../../protocol/failure-test.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
@@ -29,6 +30,7 @@ export const localPlatform: SessionPlatform = {
 export async function openLocalSession(
   start: Start,
   onProgress?: (progress: FailureTestProgress) => void,
+  onChecklist?: (checklist: Checklist) => void,
 ): Promise<ScriptingPort> {
   const session = new Session({ ...localPlatform, hasTimeBar: false });
   const pending = new Map<number, Pending>();
@@ -39,6 +41,7 @@ export async function openLocalSession(
     if (message.type === 'result') pending.get(message.id)?.resolve(structuredClone(message.result));
     else if (message.type === 'failed') pending.get(message.id)?.reject(new Error(message.message));
     else if (message.type === 'failure-test-progress') onProgress?.(message.progress);
+    else if (message.type === 'checklist-progress') onChecklist?.(message.checklist);
     else if (message.type === 'crashed') for (const { reject } of pending.values()) reject(new Error(message.message));
   });
 

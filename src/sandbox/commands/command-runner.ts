@@ -489,7 +489,7 @@ function networkOf({ machines, links = [] }: Snapshot, name: string): MachineNet
 }
 
 /** Returns the first free address after the highest one in the first host's /24. It continues in the next /24. */
-function nextAddress(addresses: readonly string[]): string {
+export function nextAddress(addresses: readonly string[]): string {
   const taken = new Set(addresses);
   const numbers = addresses.map((address) => address.split('.').map(Number));
   const [a = 192, b = 168, c = 99] = numbers[0] ?? [];

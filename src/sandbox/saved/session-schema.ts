@@ -166,6 +166,7 @@ const commandReport = v.variant('is', [
       v.object({
         stack: v.string(),
         paths: texts,
+        directory: v.optional(v.string()),
         differences: v.optional(v.array(v.object({ is: v.picklist(DIFFERENCES), service: v.string(), names: texts }))),
         services: v.array(
           v.object({ name: v.string(), replicas: v.optional(v.number()), before: v.optional(v.number()) }),

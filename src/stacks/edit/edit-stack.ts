@@ -104,7 +104,9 @@ function drop(root: Value, path: Path): boolean {
 function dropItems(root: Value, path: Path, pattern: RegExp): boolean {
   const list = at(root, path) ?? [];
   if (!Array.isArray(list)) return false;
-  const kept = list.filter((item) => typeof item !== 'string' || item.search(pattern) < 0);
+  // A mount in the long syntax is known by its target.
+  const textOf = (item: Value): Value | undefined => (isMapping(item) ? item.get('target') : item);
+  const kept = list.filter((item) => typeof textOf(item) !== 'string' || String(textOf(item)).search(pattern) < 0);
   return kept.length === list.length || (kept.length > 0 ? put(root, path, kept) : drop(root, path));
 }
 

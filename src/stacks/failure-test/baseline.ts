@@ -7,26 +7,36 @@ import { t } from '@lingui/core/macro';
 import { assess } from '../../diagnosis/assessment/assess.ts';
 import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import { CallError } from '../../protocol/call-error.ts';
+import { homePath } from '../../protocol/host-files.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
-import type { NodeView, Snapshot } from '../../protocol/snapshot.ts';
+import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
+import { Observer } from '../../sandbox/observer/observer.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { type Marker, writeMarkers, writtenMarkers } from './data-markers.ts';
-import { STEP, watchPlan } from './plan-watch.ts';
+import { type Observation, STEP, watchPlan } from './plan-watch.ts';
 import { findRoutes, isBroken, type Route, works } from './routes.ts';
-import { homePath, type StackPlaces } from './stack-places.ts';
+import type { StackPlaces } from './stack-places.ts';
+import type { StackSource } from './stack-source.ts';
 import { startPlan } from './start-plan.ts';
-import { readSubjects, type Subject } from './subjects.ts';
+import { readSubjects, registriesOf, type Subject } from './subjects.ts';
 
 export interface TestSettings {
   start: Start;
   places: StackPlaces;
+  source: StackSource | null;
   maxOutage: number;
+  /** The checklist judges only the source's stack, and demands more of it. The README lists what. */
+  isChecklist: boolean;
 }
 
 export interface Baseline extends TestSettings {
   copy(): Trial;
+  /** The same without the test's markers. */
+  unmarkedCopy(): Trial;
+  /** The ids of the services whose failures are not reported. */
+  ignored: ReadonlySet<string>;
   snapshot: Snapshot;
   /** The nodes that are Ready. */
   nodes: readonly NodeView[];
@@ -50,31 +60,39 @@ const SLOW_START = 120 * SECOND;
 
 /** Throws `CallError` if the cluster cannot be tested. */
 export async function prepareBaseline(trial: Trial, settings: TestSettings): Promise<Baseline> {
-  const { start, places } = settings;
+  const { start, places, source, isChecklist } = settings;
   const { world } = trial;
   downgradeVisitors(trial);
   stopWebClients(trial);
-  // Runs the copy until its services are up, or are known to stay short of tasks.
   const earlier = world.snapshot();
-  const checkSettled = watchPlan(trial, startPlan(), () => true, new Map());
-  let settled = null;
-  while (!settled) {
-    await trial.advance(STEP);
-    settled = checkSettled();
+  const foreign = earlier.services.filter(({ stack }) => isChecklist && stack !== source?.stack);
+  const registries = registriesOf(earlier, source?.stack);
+  const ignored = new Set(foreign.flatMap(({ id }) => (registries.has(id) ? [] : id)));
+  const isOwn = (id: string): boolean => foreign.every((one) => one.id !== id);
+  let settled = await settle(trial, ignored);
+  // A deployment may have begun a rolling update.
+  if (source && world.snapshot().services.some(isUpdating)) {
+    await new Observer(world, { isFinal: ({ updating }) => updating.length === 0 }).follow(trial);
+    settled = await settle(trial, ignored);
   }
   if (!assess(world.snapshot()).quorum.leader)
     throw new CallError(
       earlier.quorum ? t`The swarm has no leader. Restore its quorum first.` : t`There is no swarm to test.`,
     );
   // Writes the markers, and probes the published ports.
-  const paths = Object.keys(start.files ?? {}).map(homePath);
-  const written = writeMarkers(trial, (folder) => paths.some((path) => path.startsWith(`${folder}/`)));
+  const unmarkedCopy = trial.freeze();
+  const files = { ...source?.project, ...start.files };
+  const paths = Object.keys(files).map(homePath);
+  const isGiven = (folder: string): boolean => paths.some((path) => path.startsWith(`${folder}/`));
+  const written = writeMarkers(trial, isGiven, isChecklist);
   await trial.advance(SECOND);
-  const probed = await awaitRoutes(trial, start);
+  const probed = await awaitRoutes(trial, Object.values(files), ({ reaches, misses }) =>
+    [...reaches, ...(misses ? [misses] : [])].some(isOwn),
+  );
   const snapshot = world.snapshot();
   const subjects = readSubjects(trial, places.nameOf);
   const broken = new Set(settled.short.map(({ service }) => service.id));
-  const services = subjects.filter(({ id, live }) => !broken.has(id) && live.length > 0);
+  const services = subjects.filter(({ id, live }) => isOwn(id) && !broken.has(id) && live.length > 0);
   if (broken.size === 0 && services.length === 0)
     throw new CallError(t`No task keeps running, so there is nothing to test.`);
   // A fault in the network can spare a probe and fail the requests after it.
@@ -84,6 +102,8 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
   return {
     ...settings,
     copy: trial.freeze(),
+    unmarkedCopy,
+    ignored,
     snapshot,
     nodes: snapshot.machines.flatMap(({ power, nodeId }) =>
       snapshot.nodes.filter(({ id, state }) => power && id === nodeId && state === 'ready'),
@@ -94,8 +114,23 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
     probed,
     routes: probed.filter(works),
     suspect: probed.filter((route) => isBroken(route) || (hasNetworkFault && works(route))),
-    markers: writtenMarkers(trial, written).filter(({ serviceId }) => !broken.has(serviceId)),
+    markers: writtenMarkers(trial, written).filter(
+      ({ serviceId }) => !broken.has(serviceId) && !ignored.has(serviceId),
+    ),
   };
+}
+
+const isUpdating = ({ updateStatus }: ServiceView): boolean =>
+  /updating|rollback_started/.test(updateStatus?.state ?? '');
+
+/** Runs the copy until its services are up, or are known to stay short of tasks. */
+async function settle(trial: Trial, ignored: ReadonlySet<string>): Promise<Observation> {
+  const look = watchPlan(trial, startPlan(), (id) => !ignored.has(id), new Map());
+  for (;;) {
+    await trial.advance(STEP);
+    const settled = look();
+    if (settled) return settled;
+  }
 }
 
 /** Visitors write data and call further services, so they become plain clients, as in a cluster that never had any. */
@@ -114,14 +149,17 @@ function stopWebClients(trial: Trial): void {
 /**
  * Finds the routes, waiting if that makes more work. Without a health check, a task runs before its program listens.
  */
-async function awaitRoutes(trial: Trial, start: Start): Promise<Route[]> {
-  const files = Object.values(start.files ?? {});
+async function awaitRoutes(
+  trial: Trial,
+  files: readonly string[],
+  counts: (route: Route) => boolean,
+): Promise<Route[]> {
   const copy = trial.freeze();
-  const routes = await findRoutes(copy(), files);
+  const routes = (await findRoutes(copy(), files)).filter(counts);
   if (routes.every(works)) return routes;
   const later = copy();
   await later.advance(SLOW_START);
-  const more = await findRoutes(later, files);
+  const more = (await findRoutes(later, files)).filter(counts);
   if (more.filter(works).length <= routes.filter(works).length) return routes;
   await trial.advance(SLOW_START);
   return more;

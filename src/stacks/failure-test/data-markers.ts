@@ -56,11 +56,14 @@ const LASTING = /(kafka|kraft|combined)-logs|letsencrypt|acme/;
 
 const fileOf = ({ serviceId, place }: Marker): string => `${MARKER_PREFIX}${serviceId}-${place}`;
 
-/** `isGiven` tells a host folder that came with the stack's files, which holds configuration or code. */
-export function writeMarkers(trial: Trial, isGiven: (path: string) => boolean): Marker[] {
+/**
+ * `isGiven` tells a host folder that came with the stack's files, which holds configuration or code. With `isStrict`, a
+ * store is a cache only if its settings say so.
+ */
+export function writeMarkers(trial: Trial, isGiven: (path: string) => boolean, isStrict = false): Marker[] {
   const tasks = [...standingsOf(trial.world.snapshot()).values()].flatMap(({ live }) => live);
   return tasks.flatMap((task) =>
-    markersOf(trial, task, isGiven).map((marker) => {
+    markersOf(trial, task, isGiven, isStrict).map((marker) => {
       writeMarker(trial, task, marker);
       return marker;
     }),
@@ -78,7 +81,7 @@ function writeMarker(trial: Trial, { machine, container }: LiveTask, marker: Mar
 }
 
 /** Returns a marker for each mount of the task that may hold data, and for a store's data that no mount keeps. */
-function markersOf(trial: Trial, task: LiveTask, isGiven: (path: string) => boolean): Marker[] {
+function markersOf(trial: Trial, task: LiveTask, isGiven: (path: string) => boolean, isStrict: boolean): Marker[] {
   const details = inspect(trial, task);
   if (!details || behaviourOf(details.Config.Labels ?? {}).data === 'none') return [];
   const { machine: node } = task;
@@ -99,7 +102,7 @@ function markersOf(trial: Trial, task: LiveTask, isGiven: (path: string) => bool
   // suggests that the server was told to use that instead.
   const mustLast =
     folder &&
-    !store?.isCache &&
+    !(isStrict ? store?.isVolatile : store?.isCache) &&
     !mounts.some(
       (one) =>
         one !== dataMount &&

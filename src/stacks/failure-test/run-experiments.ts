@@ -44,17 +44,19 @@ export async function runExperiments(
   plans: readonly Plan[],
   baseline: Baseline,
   onRound?: (done: number, title: string) => void,
+  onOutcomes?: (outcomes: readonly Outcome[]) => void,
 ): Promise<Outcome[]> {
   const outcomes = new Map<Plan, Outcome>();
   for (const round of roundsOf(plans, baseline)) {
     onRound?.(outcomes.size, round[0]!.title);
     await runRound(round, baseline, outcomes);
+    onOutcomes?.([...outcomes.values()]);
   }
   return plans.map((plan) => outcomes.get(plan)!);
 }
 
 async function runRound(plans: readonly Plan[], baseline: Baseline, outcomes: Map<Plan, Outcome>): Promise<void> {
-  const { markers, broken } = baseline;
+  const { markers, broken, ignored } = baseline;
   const trial = baseline.copy();
   const { world } = trial;
   const loads = plans.map(
@@ -68,7 +70,8 @@ async function runRound(plans: readonly Plan[], baseline: Baseline, outcomes: Ma
   writers.note(earlier);
   const watches = plans.map((plan, at) => {
     const scope = plans.length > 1 ? withCallers(plan.serviceId!, earlier) : null;
-    const judges = (id: string): boolean => plan.isBaseline ?? (!broken.has(id) && (scope?.has(id) ?? true));
+    const judges = (id: string): boolean =>
+      !ignored.has(id) && (plan.isBaseline ?? (!broken.has(id) && (scope?.has(id) ?? true)));
     return { plan, judges, look: watchPlan(trial, plan, judges, loads[at]!) };
   });
   for (const plan of plans) plan.act(trial);

@@ -1,38 +1,32 @@
-/** Relates the services of a cluster to the stack files that it was imported from. */
+/** Relates the services of a cluster to the stack files that they were deployed from. */
 
 import { SourcePositions } from '../../cli/compose/source-positions.ts';
 import { outlineOf } from '../../cli/compose/stack-references.ts';
 import { isMapping, type Value } from '../../cli/compose/value.ts';
 import type { FilePlace } from '../../protocol/failure-test.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import type { Start } from '../../protocol/start.ts';
-import type { FileSystem } from '../../shell/process.ts';
-import { HOME } from '../../shell/shell.ts';
-
-export const homePath = (path: string): string => (path.startsWith('/') ? path : `${HOME}/${path}`);
+import type { StackSource } from './stack-source.ts';
 
 export class StackPlaces {
   readonly #stack: string | null;
+  readonly #namedStack: string | null;
   readonly #files: readonly { path: string; positions: SourcePositions }[];
   /** The stack files by their paths, in the order of `-c`. */
-  readonly texts: Record<string, string> = {};
+  readonly texts: Record<string, string>;
   /** Services are named without it. Null if the cluster has no stack, or several. */
   readonly onlyStack: string | null;
 
-  /** Reads the stack files, in the order of `-c`, from a host's disk, where the user may have edited them. */
-  constructor({ imported }: Start, disk: FileSystem | undefined, { services }: Snapshot) {
-    this.#stack = imported?.name ?? null;
-    this.#files = (imported?.stackFiles ?? []).flatMap((path) => {
-      const text = disk?.read(homePath(path));
-      if (typeof text !== 'string') return [];
-      this.texts[path] = text;
-      return { path, positions: new SourcePositions(text) };
-    });
+  /** With `isAboutStack`, the source's services are named without their stack even beside others. */
+  constructor(source: StackSource | null, { services }: Snapshot, isAboutStack = false) {
+    this.#stack = source?.stack ?? null;
+    this.#namedStack = isAboutStack ? this.#stack : null;
+    this.texts = source?.texts ?? {};
+    this.#files = Object.entries(this.texts).map(([path, text]) => ({ path, positions: new SourcePositions(text) }));
     const stacks = new Set(services.map((service) => service.stack ?? null));
     this.onlyStack = stacks.size === 1 ? [...stacks][0]! : null;
   }
 
-  readonly nameOf = (service: string): string => withoutStack(service, this.onlyStack);
+  readonly nameOf = (service: string): string => withoutStack(service, this.onlyStack ?? this.#namedStack);
 
   has(path: readonly string[]): boolean {
     return this.#files.some(({ positions }) => positions.has(path));

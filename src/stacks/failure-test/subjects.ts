@@ -23,6 +23,8 @@ export interface Subject extends Standing {
   cluster: StoreCluster | null;
   /** Its health check passes only by assumption. */
   isCheckAssumed: boolean;
+  /** It is the user's own program, which really runs on Node.js. */
+  isOwnCode: boolean;
   /** It is a Traefik that reads Docker's API. */
   isDockerClient: boolean;
   /** The nodes that could take one more of its tasks. */
@@ -66,6 +68,7 @@ export function readSubjects(trial: Trial, nameOf: (service: string) => string):
       store: first ? storeIn(trial, first) : null,
       cluster: null,
       isCheckAssumed: details?.State.Health?.Log?.at(-1)?.Output.includes(ASSUMED_CHECK) === true,
+      isOwnCode: first?.container.ownCode === true,
       isDockerClient: Boolean(first && details && hasDockerProvider(trial, first.machine, details)),
       room: snapshot.nodes.filter((node) => first && trial.world.judgeNode(first.task.id, node.id)?.length === 0),
     };
@@ -87,6 +90,17 @@ export function keepsMajority({ cluster }: Subject, snapshot: Snapshot): boolean
   if (!cluster) return false;
   const standings = standingsOf(snapshot);
   return cluster.serviceIds.flatMap((id) => standings.get(id)?.live ?? []).length >= cluster.needed;
+}
+
+/** Returns the port of the swarm's own registry that an image comes from. */
+export const registryPortOf = (image: string): number => Number(/^(?:127\.0\.0\.1|localhost):(\d+)\//.exec(image)?.[1]);
+
+/** Returns the ids of the services from which a stack pulls its images. */
+export function registriesOf({ services }: Snapshot, stack: string | undefined): Set<string> {
+  const used = services.flatMap((one) => (one.stack === stack ? registryPortOf(one.image) : []));
+  return new Set(
+    services.flatMap(({ id, ports }) => (ports.some(({ published }) => used.includes(published)) ? id : [])),
+  );
 }
 
 export const startsFirst = ({ spec }: Subject): boolean => spec.UpdateConfig?.Order === 'start-first';

@@ -1,15 +1,16 @@
 /** Everything that a caller gives the failure test. */
 import type { FailureTestOptions, FailureTestProgress } from '../../protocol/failure-test.ts';
 import type { Start } from '../../protocol/start.ts';
+import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import type { TrialPlatform } from '../../sandbox/copy/trial.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
-import type { FileSystem } from '../../shell/process.ts';
+import type { Shell } from '../../shell/shell.ts';
 
 export interface TestOrder extends FailureTestOptions {
   world: World;
   start: Start;
-  /** The first host's disk, which has the imported files. */
-  disk: FileSystem | undefined;
+  /** The hosts' files and shells. Without them, no line is named and no change is tried. */
+  shells?: { runner: CommandRunner; terminalOn(host: string): Shell | undefined };
   platform: TrialPlatform;
   onProgress(progress: FailureTestProgress): void;
   isCancelled(): boolean;

@@ -2,6 +2,7 @@
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { openLocalSession } from '../../node/library/local-session.ts';
 import type { ScriptingPort } from '../../scripting/scripting.ts';
+import { BUILD_NOTES, CheckedStack, DEPLOY_NOTES } from '../fixtures/checked-stack.ts';
 import { openStack } from '../fixtures/tested-stack.ts';
 import { type Measurement, median, type Section } from './measurement.ts';
 
@@ -41,6 +42,33 @@ async function measure(what: string, aim: number, open: () => Promise<ScriptingP
   }
   return { what, unit: 's', values, better: 'less', aim, beside };
 }
+
+/** Times the starter's checklist from the moment at which its tasks run, by the clock and by processor time. */
+async function* measureChecklist(): AsyncGenerator<Measurement> {
+  const times: Record<'first' | 'all', { wall: number; cpu: number }[]> = { first: [], all: [] };
+  for (let run = 0; run < RUNS; run++) {
+    let [begin, used] = [0, process.cpuUsage()];
+    const note = (which: keyof typeof times): void => {
+      const { user, system } = process.cpuUsage(used);
+      times[which][run] ??= { wall: (performance.now() - begin) / 1000, cpu: (user + system) / 1e6 };
+    };
+    const stack = await CheckedStack.open('my-app', {}, BUILD_NOTES, DEPLOY_NOTES, ({ verdicts }) => {
+      if (verdicts[0]!.state !== 'waiting') note('first');
+    });
+    await stack.swarm.waitFor('converged');
+    [begin, used] = [performance.now(), process.cpuUsage()];
+    await stack.check();
+    note('all');
+  }
+  const row = (what: string, aim: number, runs: typeof times.all): Measurement => {
+    const beside = `${median(runs.map(({ cpu }) => cpu)).toFixed(1)} s of processor time`;
+    return { what, unit: 's', values: runs.map(({ wall }) => wall), better: 'less', aim, beside };
+  };
+  yield row("The starter's first promise", 2, times.first);
+  yield row("The starter's five promises", 10, times.all);
+}
+
+export const checklist: Section = { name: 'checklist', title: 'The checklist', run: measureChecklist };
 
 export const failureTest: Section = {
   name: 'failure-test',

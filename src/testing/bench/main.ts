@@ -13,7 +13,7 @@ import { deploying } from './deploying.ts';
 import { dragging } from './dragging.ts';
 import { drawing } from './drawing/drawing.ts';
 import { elections } from './elections.ts';
-import { failureTest } from './failure-test.ts';
+import { checklist, failureTest } from './failure-test.ts';
 import { features } from './features/features.ts';
 import { atRest, firstScreen } from './first-screen/first-screen.ts';
 import { lessonPage } from './first-screen/lesson-page.ts';
@@ -60,6 +60,7 @@ const sections: readonly Section[] = [
   deploying,
   hostileInput,
   failureTest,
+  checklist,
   whatIf,
   ownCode,
   features,

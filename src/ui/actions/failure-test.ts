@@ -68,8 +68,8 @@ export function closeFailureTest(): void {
 
 /** Tests the cluster that is shown. A cancelled test keeps the previous report, and the Undo of the last fix. */
 export async function runFailureTest(): Promise<void> {
-  const { progress, isImporting, deployment } = useFailureTest.getState();
-  if (progress || isImporting) return;
+  const { progress, isDeploying, deployment } = useFailureTest.getState();
+  if (progress || isDeploying) return;
   const run = ++lastRun;
   const { branch } = useCluster.getState();
   beginTest();

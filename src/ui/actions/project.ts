@@ -11,6 +11,7 @@ import { endEditors } from '../state/open-editors.ts';
 import { typeCommand } from '../state/terminal-sessions.ts';
 import { call } from '../state/worker-client.ts';
 import { chooseFile, replaceText, saveAllFiles, setStatus, useWorkspace } from '../state/workspace.ts';
+import { leaveBreach } from './watch-breach.ts';
 
 interface DeploymentState {
   isRunning: boolean;
@@ -57,6 +58,7 @@ export async function buildAndDeploy(first: readonly string[] = []): Promise<boo
   set({ isRunning: true, need: null });
   setStatus('');
   try {
+    await leaveBreach();
     if ((await saveAllFiles()) !== null) return false;
     if (first.length > 0 && !(await typeAll(wanted.host, first))) return false;
     const { commands, need } = (await call({ call: 'plan-project', ...wanted })).plan;

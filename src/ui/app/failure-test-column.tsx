@@ -1,7 +1,9 @@
-/** Connects the failure test's panel to the editor and the import, since features cannot import each other. */
+/** Connects the failure test's panel to the editor, since features cannot import each other. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import type { FilePlace } from '../../protocol/failure-test.ts';
+import { homePath } from '../../protocol/host-files.ts';
+import { applyFix, testEditedFiles, undoFix } from '../actions/deploy-and-test.ts';
 import { leaveExperiment, withTestErrorReport } from '../actions/failure-test.ts';
 import { Button } from '../components/button.tsx';
 import { FailureTestPanel, Notice } from '../features/failure-test/failure-test-panel.tsx';
@@ -9,13 +11,11 @@ import { useCluster } from '../state/cluster-store.ts';
 import { useFailureTest } from '../state/failure-test.ts';
 import { call } from '../state/worker-client.ts';
 import { markLines, openWorkspace, useWorkspace } from '../state/workspace.ts';
-import { applyFix, testEditedFiles, undoFix } from './import-and-test.ts';
 
 /** Opens a line in the editor, after leaving the experiment's branch: a fix belongs in the tested cluster. */
 async function showPlace({ file, line }: FilePlace): Promise<void> {
   await leaveExperiment();
-  // Every host has the scenario's files in its home.
-  await openWorkspace({ file: file.startsWith('/') ? file : `~/${file}`, line });
+  await openWorkspace({ host: useCluster.getState().snapshot?.commands?.file?.host, file: homePath(file), line });
   markLines('failure-test', [{ file: useWorkspace.getState().file ?? file, line }]);
 }
 
@@ -39,7 +39,7 @@ function LastFix(): JSX.Element | null {
   if (!title) return null;
   return (
     <Notice text={t`Applied the remedy for "${title}".`}>
-      <Button size="small" tooltip={t`This replaces the cluster that is running now.`} onClick={() => void undoFix()}>
+      <Button size="small" onClick={() => void undoFix()}>
         {t({ message: 'Undo', context: 'remedy' })}
       </Button>
     </Notice>
@@ -49,7 +49,6 @@ function LastFix(): JSX.Element | null {
 /** Names the edits that are not deployed. The test runs on the deployed services, so saving a file changes nothing. */
 function EditedFiles(): JSX.Element | null {
   const [names, setNames] = useState('');
-  const isImported = useCluster(({ start }) => start?.imported !== undefined);
   const unsaved = useWorkspace(({ drafts }) => drafts.length);
   const deployedAt = useCluster(({ snapshot }) => snapshot?.commands?.file?.at);
   const report = useFailureTest(({ result }) => result?.report);
@@ -60,15 +59,7 @@ function EditedFiles(): JSX.Element | null {
   if (!names) return null;
   return (
     <Notice text={t`You have edited ${names}. An edit counts only once it is deployed.`}>
-      {isImported && (
-        <Button
-          size="small"
-          tooltip={t`This replaces the cluster that is running now.`}
-          onClick={() => void testEditedFiles()}
-        >
-          {t`Import and test`}
-        </Button>
-      )}
+      <Button size="small" onClick={() => void testEditedFiles()}>{t`Deploy and test`}</Button>
     </Notice>
   );
 }

@@ -23,6 +23,7 @@ import { Overview } from '../views/overview/overview-view.tsx';
 import { ScrollCue } from '../views/shared/scroll-cue.tsx';
 import CutStrip, { useHasUndrawnCuts } from '../views/shared/tools/cut-strip.tsx';
 import ToolsMenu from '../views/shared/tools/tools-menu.tsx';
+import { ChecklistRow } from './checklist-parts.tsx';
 import { LazyPanel } from './lazy-panel.tsx';
 import { ApplicationView, NetworkView, ProblemList, RaftView, SceneBand, SchedulerView, Slide } from './lazy-parts.ts';
 import { prefetchTime } from './prefetch-time.ts';
@@ -132,6 +133,7 @@ function CaptionAndView({ isWall = false, hasTools = false, toolbar }: ViewAreaP
           </Suspense>
         )}
       </ErrorBoundary>
+      {!isWall && <ChecklistRow />}
       {isProjected && (toolbar || hasServices) && (
         <div className="relative mb-1 h-8 flex-none">
           <Suspense fallback={null}>{hasServices && <ServiceChips />}</Suspense>

@@ -2,7 +2,14 @@
 import type { JSX } from 'react';
 import { NeedNote, ProjectButtons } from '../features/project/project-controls.tsx';
 import { Workspace } from '../features/workspace/workspace.tsx';
+import { ChecklistPanel } from './checklist-parts.tsx';
 
 export default function WorkspaceColumn({ isTab = false }: { isTab?: boolean }): JSX.Element {
-  return <Workspace isTab={isTab} panel={<NeedNote />} actions={<ProjectButtons />} />;
+  const panel = (
+    <>
+      <ChecklistPanel />
+      <NeedNote />
+    </>
+  );
+  return <Workspace isTab={isTab} panel={panel} actions={<ProjectButtons />} />;
 }

@@ -14,7 +14,7 @@ export interface TestResult {
   watched: Readonly<Record<number, string>>;
 }
 
-/** The title of the problem, and the texts of the changed files by their keys in `Start.files`. */
+/** The title of the problem, and the texts of the changed files by their paths. */
 export interface AppliedFix {
   title: string;
   before: Record<string, string>;
@@ -31,8 +31,8 @@ interface FailureTestState {
   result: TestResult | null;
   /** The problem whose details are shown, and whose services the Application view marks. */
   selected: ProblemId | null;
-  /** The stack is being imported and deployed again, and a test follows. */
-  isImporting: boolean;
+  /** The stack is being deployed again, and a test follows. */
+  isDeploying: boolean;
   /** The fixes that led to this cluster, oldest first. */
   applied: readonly AppliedFix[];
   /** Why the last request failed. May be empty. */
@@ -45,7 +45,7 @@ export const useFailureTest = create<FailureTestState>()(() => ({
   progress: null,
   result: null,
   selected: null,
-  isImporting: false,
+  isDeploying: false,
   applied: [],
   error: '',
 }));
@@ -83,6 +83,6 @@ export function noteWatchedExperiment(branch: number, id: string): void {
 export const markReportOutdated = (): void =>
   set(({ result }) => ({ result: result && { ...result, isOutdated: true } }));
 
-export const beginReimport = (): void => set({ isImporting: true, error: '' });
-export const carryOverFixes = (applied: readonly AppliedFix[]): void => set({ isImporting: true, applied });
-export const endReimport = (): void => set({ isImporting: false });
+export const beginRedeployment = (): void => set({ isDeploying: true, error: '' });
+export const noteFixes = (applied: readonly AppliedFix[]): void => set({ applied });
+export const endRedeployment = (): void => set({ isDeploying: false });

@@ -5,10 +5,14 @@
 import { t } from '@lingui/core/macro';
 import { retrying } from '../../lib/retry.ts';
 import { CallError } from '../../protocol/call-error.ts';
+import type { Checklist, FixedFiles, PromiseId, Remedies } from '../../protocol/checklist.ts';
 import type { FailureReport, FailureTestOptions } from '../../protocol/failure-test.ts';
+import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import type { Position, RecordedInput } from '../../sandbox/simulation/recording.ts';
+import type { JudgedStack } from '../../stacks/failure-test/checklist/checklist.ts';
 import type { TestResult } from '../../stacks/failure-test/failure-test.ts';
-import type { FixedFiles } from '../../stacks/failure-test/remedies/try-remedies.ts';
+import type { StackSource } from '../../stacks/failure-test/stack-source.ts';
+import type { TestOrder } from '../../stacks/failure-test/test-order.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import type { SessionContext } from './session-context.ts';
 
@@ -20,11 +24,15 @@ interface LatestTest extends TestResult {
   lastInput: RecordedInput | undefined;
 }
 
+const loadChecklist = () => retrying(() => import('../../stacks/failure-test/checklist/checklist.ts'));
+
 export class SessionFailureTest {
   readonly #context: SessionContext;
   #latest: LatestTest | null = null;
   /** Counts the cancellations, each of which ends the tests that were asked for before it. */
   #stops = 0;
+  /** The checklist that was asked for last. */
+  #checklist: { ticket: number; judged?: JudgedStack | null } | null = null;
 
   constructor(context: SessionContext) {
     this.#context = context;
@@ -43,14 +51,10 @@ export class SessionFailureTest {
     const runner = await loaded.unlessReplaced(loaded.commands());
     return this.#context.exclusive(async () => {
       if (loaded.isGone) return null;
-      const { travel, start } = loaded;
-      const { branch, position } = travel;
+      const { branch, position } = loaded.travel;
       const moment = { loaded, branch: branch.id, position, lastInput: branch.recording.inputs[position.inputs - 1] };
       const result = await runFailureTest({
-        world: travel.shown,
-        start,
-        disk: runner.host(start.hosts[0]!.name)?.files,
-        platform,
+        ...this.#orderFor(loaded, runner),
         ...options,
         onProgress: (progress) => this.#context.post({ type: 'failure-test-progress', progress }),
         isCancelled: () => this.#stops !== stops,
@@ -59,6 +63,77 @@ export class SessionFailureTest {
       if (result) this.#latest = { ...moment, ...result };
       return result?.report ?? null;
     });
+  }
+
+  #orderFor(loaded: LoadedWorld, runner: CommandRunner): TestOrder {
+    return {
+      world: loaded.travel.shown,
+      start: loaded.start,
+      shells: { runner, terminalOn: (host) => loaded.terminals?.shellOf(host) },
+      platform: this.#context.platform,
+      onProgress: () => {},
+      isCancelled: () => loaded.isGone,
+    };
+  }
+
+  /** Fills in the checklist while time goes on. Returns null if a later one has taken its place. */
+  async judge(ticket: number): Promise<Checklist | null> {
+    const mine = (this.#checklist = { ticket, judged: null as JudgedStack | null });
+    const { loaded } = this.#context.current();
+    const { judgeStack, unlessCancelled } = await loadChecklist();
+    const runner = await loaded.unlessReplaced(loaded.commands());
+    const isCancelled = (): boolean => loaded.isGone || this.#checklist !== mine;
+    const post = (checklist: Checklist): void => this.#context.post({ type: 'checklist-progress', ticket, checklist });
+    // Only the copying needs the cluster to itself, so the promise is wrapped.
+    const [judging] = await this.#context.exclusive(async () => [
+      isCancelled() ? null : unlessCancelled(judgeStack({ ...this.#orderFor(loaded, runner), isCancelled }, post)),
+    ]);
+    mine.judged = (await judging) ?? null;
+    return mine.judged?.checklist ?? null;
+  }
+
+  async remedies(promise: PromiseId): Promise<Remedies | null> {
+    const { ticket = 0, judged } = this.#checklist ?? {};
+    if (!judged) return null;
+    const { unlessCancelled } = await loadChecklist();
+    return unlessCancelled(
+      judged.remediesFor(promise, (remedies) =>
+        this.#context.post({ type: 'remedies-progress', ticket, promise, remedies }),
+      ),
+    );
+  }
+
+  /** Carries out an experiment of the checklist on the visible cluster, in a new branch that begins now. */
+  async watchBreach(id: string): Promise<void> {
+    const { platform, pacer } = this.#context;
+    const { repeatExperiment } = await loadChecklist();
+    const playback = this.#context.current();
+    const { loaded } = playback;
+    const runner = await loaded.unlessReplaced(loaded.commands());
+    await this.#context.exclusive(async () => {
+      if (loaded.isGone) return;
+      this.#refuseBranch();
+      const { branch, position } = loaded.travel;
+      const order = { ...this.#orderFor(loaded, runner), isCancelled: () => false };
+      const script = await repeatExperiment(order, id).finally(() => pacer.tick(platform.wallNow()));
+      playback.repeat(branch.id, position, script.inputs, script.until);
+    });
+  }
+
+  /** Throws if no branch can be made for an experiment. */
+  #refuseBranch(): void {
+    if (this.#context.follower()) throw new CallError(t`End the comparison first.`);
+    if (!this.#context.current().loaded.travel.branches.every(({ recording }) => recording.complete))
+      throw new CallError(t`This cluster's history is too long to go back to the time of the test.`);
+  }
+
+  async source(): Promise<Pick<StackSource, 'host' | 'command' | 'texts'>> {
+    const { loaded } = this.#context.current();
+    const { sourceOf } = await retrying(() => import('../../stacks/failure-test/stack-source.ts'));
+    const source = sourceOf(this.#orderFor(loaded, await loaded.unlessReplaced(loaded.commands())));
+    if (!source) throw new CallError(t`There is no service to test. Deploy a stack first.`);
+    const { host, command, texts } = source;
+    return { host, command, texts };
   }
 
   /** Returns the files before and after the fix that the latest test suggests for a problem. */
@@ -75,9 +150,7 @@ export class SessionFailureTest {
       const latest = this.#latest?.loaded === playback.loaded ? this.#latest : null;
       const script = latest?.scripts.get(id);
       if (!latest || !script) throw new CallError(t`The latest failure test has no experiment "${id}".`);
-      if (this.#context.follower()) throw new CallError(t`End the comparison first.`);
-      if (!playback.loaded.travel.branches.every(({ recording }) => recording.complete))
-        throw new CallError(t`This cluster's history is too long to go back to the time of the test.`);
+      this.#refuseBranch();
       const { recording, world } = playback.loaded.travel.branches[latest.branch - 1]!;
       if (recording.inputs[latest.position.inputs - 1] !== latest.lastInput || world.now < latest.position.at)
         throw new CallError(t`The cluster that was tested has been undone. Run the test again.`);

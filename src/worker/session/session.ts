@@ -391,6 +391,10 @@ export class Session {
       return { fit: await this.#exclusive(() => makeFit(loaded.sandbox(runner), task, machine)) };
     },
     'failure-test': async ({ maxOutage, failOn }) => ({ report: await this.#failureTest.run({ maxOutage, failOn }) }),
+    checklist: async ({ ticket }) => ({ checklist: await this.#failureTest.judge(ticket) }),
+    'promise-remedies': async ({ promise }) => ({ found: await this.#failureTest.remedies(promise) }),
+    'watch-breach': ({ experiment }) => this.#failureTest.watchBreach(experiment),
+    'stack-source': () => this.#failureTest.source(),
     'fixed-files': ({ problem }) => this.#failureTest.fixedFiles(problem),
     'watch-experiment': ({ id }) => this.#failureTest.watch(id),
     'what-if': async ({ question, ticket }, page) => {

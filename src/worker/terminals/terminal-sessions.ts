@@ -94,6 +94,10 @@ export class TerminalSessions {
     this.#terminals.get(from)?.handOverTo(target);
   }
 
+  shellOf(host: string): HostTerminal['shell'] {
+    return this.#terminals.get(host)?.shell;
+  }
+
   running(host: string): string | null {
     return this.#terminals.get(host)?.running ?? null;
   }

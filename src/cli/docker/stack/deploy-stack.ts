@@ -6,6 +6,7 @@
 
 import type { Config, Info, Network, Secret, Service, ServiceSpec } from '../../../docker/engine-api.ts';
 import type { DeployedService } from '../../../protocol/command-report.ts';
+import { HOME } from '../../../shell/shell.ts';
 import { convertFileObjects } from '../../compose/convert-file-objects.ts';
 import { convertNetworks, type StackNetworks } from '../../compose/convert-networks.ts';
 import { isUserDefined } from '../../compose/convert-service.ts';
@@ -141,7 +142,14 @@ async function deployServices(
     });
     const paths = context.flags.get(deployFlags.composeFiles);
     const differences = differencesOf(stack, deployed, [...existing.values()], unset);
-    const file = { stack, paths, services, ...(differences.length > 0 && { differences }) };
+    const { cwd: directory } = context.process;
+    const file = {
+      stack,
+      paths,
+      ...(directory !== HOME && { directory }),
+      services,
+      ...(differences.length > 0 && { differences }),
+    };
     context.reports.deployed(deployed, deployed.length === specs.size ? file : null);
   }
   return deployed.map(({ id }) => id);

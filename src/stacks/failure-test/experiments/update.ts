@@ -33,8 +33,8 @@ export function updates(baseline: Baseline): Plan[] {
       rate: 5,
       isUpdate: true,
       runsAlone: needsRoom(subject),
-      act: (trial) => forceUpdate(trial, subject),
-      ...(isPolled && { followUp: (trial: Trial) => updateAgain(trial, subject) }),
+      act: (trial) => forceUpdate(trial, subject, baseline),
+      ...(isPolled && { followUp: (trial: Trial) => updateAgain(trial, subject, baseline) }),
       ...(mayMeetInRollback && { followUp: (trial: Trial) => rollBack(trial, subject) }),
       isShort: ({ live, wanted }) => live.filter(({ task }) => !old.has(task.id)).length < wanted,
       judge: (evidence) => lossyUpdate(subject, evidence),
@@ -73,22 +73,24 @@ function* rollBack(trial: Trial, subject: Subject): Steps {
 const TRAEFIK_POLL = 15 * SECOND;
 
 /** A poll at the right moment can spare one update, but not also one that begins half a period later. */
-function* updateAgain(trial: Trial, subject: Subject): Steps {
+function* updateAgain(trial: Trial, subject: Subject, baseline: Baseline): Steps {
   const { world } = trial;
   yield* wait(trial, TRAEFIK_POLL / 2);
   while (isUnderWay(trial, subject)) yield* wait(trial, TRAEFIK_POLL);
   const hasFailedAlready = world.snapshot().network?.loads.every(({ failed }) => failed > 0);
   if (hasFailedAlready) return;
-  forceUpdate(trial, subject);
+  forceUpdate(trial, subject, baseline);
   yield* untilOver(trial, subject);
 }
 
 export const needsRoom = (subject: Subject): boolean =>
   startsFirst(subject) && subject.live.some(({ task }) => task.reservations);
 
-function forceUpdate(trial: Trial, standing: Standing): void {
-  const slow = startsAtOnce(standing) && { [`${LABEL_PREFIX}startup`]: `${ASSUMED_STARTUP_SECONDS}s` };
-  changeSpec<Service>(trial, `/services/${standing.service.id}`, ({ Spec }) => {
+function forceUpdate(trial: Trial, subject: Subject, { isChecklist }: Baseline): void {
+  // Real Node.js takes far longer to load a program than the simulated one.
+  const isTooQuick = startsAtOnce(subject) || (isChecklist && subject.isOwnCode && !subject.behaviour.startup);
+  const slow = isTooQuick && { [`${LABEL_PREFIX}startup`]: `${ASSUMED_STARTUP_SECONDS}s` };
+  changeSpec<Service>(trial, `/services/${subject.id}`, ({ Spec }) => {
     const { ContainerSpec, ForceUpdate = 0 } = Spec.TaskTemplate;
     const container = { ...ContainerSpec, Labels: { ...ContainerSpec?.Labels, ...slow } };
     return {
@@ -110,11 +112,11 @@ function lossyUpdate(subject: Subject, evidence: Evidence): Failure | null {
   const { short, failing, traffic, baseline } = evidence;
   // On a host-mode port, the clients' own load balancer decides how soon a stopping task is left alone.
   const isDirect = ({ route }: Traffic): boolean =>
-    service.ports.some(({ mode, published }) => mode === 'host' && published === route.port);
+    subject.live.length > 1 && service.ports.some(({ mode, published }) => mode === 'host' && published === route.port);
   const lost = traffic.filter((one) => !isDirect(one)).reduce((sum, one) => sum + one.lost, 0);
   if (short.length > 0 || failing.length > 0 || lost === 0) return null;
   // The clients of a store connect again, or turn to another member.
-  if (service.mode !== 'replicated' || service.desired <= 1 || store) return null;
+  if (store || (!baseline.isChecklist && (service.mode !== 'replicated' || service.desired <= 1))) return null;
   const isGossipBlocked = evidence
     .findings()
     .some((one) => one.code === 'port-blocked' && one.figures.carries === 'gossip');
@@ -133,22 +135,26 @@ function lossyUpdate(subject: Subject, evidence: Evidence): Failure | null {
     });
   const finding = findingAbout(subject.id, ['update-drops-requests'], evidence)?.code ?? null;
   const isPolled = isBehindTraefik(subject, baseline);
+  const isAway = subject.live.length === 1 && !startsFirst(subject);
+  const isUnchecked = subject.live[0]!.container.health === undefined;
   const cause = sentences(
-    finding && t`The service has no health check, so a new task gets requests before it listens.`,
+    isAway && t`The only task stops before the new one starts.`,
+    (finding || (baseline.isChecklist && isUnchecked)) &&
+      t`The service has no health check, so a new task gets requests before it listens.`,
     isPolled && t`Traefik keeps the addresses of the old tasks until it polls the swarm again.`,
   );
   return failure(subject, evidence, {
     ...loss,
     finding,
     cause: cause || t`Requests found no task of ${name} that was listening.`,
-    remedy:
-      subject.live[0]!.container.health === undefined
-        ? sentences(
-            t`Add a \`healthcheck\` that passes once the program listens, unless the image has one. Try its command in the real image first, whose tools and port this test does not know.`,
-            isPolled && t`Also let Traefik use the service's virtual IP, with its label \`lbswarm\`.`,
-          )
-        : t`See that its health check passes only once the program listens, and that its callers follow its tasks.`,
-    setting: finding ? ['image'] : ['deploy', isPolled ? 'labels' : 'update_config'],
+    remedy: isUnchecked
+      ? sentences(
+          isAway && t`Run two replicas, or use \`order: start-first\`.`,
+          t`Add a \`healthcheck\` that passes once the program listens, unless the image has one. Try its command in the real image first, whose tools and port this test does not know.`,
+          isPolled && t`Also let Traefik use the service's virtual IP, with its label \`lbswarm\`.`,
+        )
+      : t`See that its health check passes only once the program listens, and that its callers follow its tasks.`,
+    setting: isAway ? ['deploy', 'replicas'] : finding ? ['image'] : ['deploy', isPolled ? 'labels' : 'update_config'],
   });
 }
 

@@ -111,6 +111,26 @@ export function splitDatabases(evidence: Evidence): Failure[] {
   });
 }
 
+/** Returns true for a Redis that has data to keep, but saves it only in its default snapshots. */
+export const lacksLog = ({ id, store }: Subject, { markers }: Baseline): boolean =>
+  store?.family === 'redis' && store.isCache && !store.isVolatile && markers.some(({ serviceId }) => serviceId === id);
+
+export function unloggedWrites(evidence: Evidence): Failure[] {
+  const { baseline } = evidence;
+  return baseline.services.flatMap((subject) => {
+    const { name } = subject;
+    if (!lacksLog(subject, baseline)) return [];
+    return failure(subject, evidence, {
+      is: 'data-lost',
+      problem: 'data-outside-mount',
+      symptom: t`A power cut takes the latest writes of ${name}.`,
+      cause: t`By default, Redis saves a snapshot only now and then, and at worst once an hour.`,
+      remedy: t`Start it with \`--appendonly yes\`, or with \`--save ""\` if it is only a cache.`,
+      setting: ['command'],
+    });
+  });
+}
+
 const separateDatabases = (name: string): Pick<Failure, 'problem' | 'cause' | 'remedy'> => ({
   problem: 'separate-databases',
   cause: t`Nothing tells the replicas of ${name} to replicate, so each has data of its own on its node.`,

@@ -1,11 +1,11 @@
 /** Says why an experiment has failed. The run gives the symptoms, and the diagnosis their causes. */
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Evidence } from '../evidence.ts';
-import { lostData, splitDatabases, twoWriters } from './data.ts';
+import { lostData, splitDatabases, twoWriters, unloggedWrites } from './data.ts';
 import { oldClients } from './old-clients.ts';
 import { brokenRoute } from './requests.ts';
 import { jointStops, outdatedMounts } from './store-settings.ts';
-import { failedJobs, longOutages, shortages } from './tasks.ts';
+import { failedDeployments, failedJobs, longOutages, shortages } from './tasks.ts';
 
 export function failuresOf(evidence: Evidence): Failure[] {
   const own = evidence.plan.judge?.(evidence);
@@ -22,6 +22,7 @@ export function failuresOf(evidence: Evidence): Failure[] {
           ...outdatedMounts(evidence),
           ...jointStops(evidence),
           ...oldClients(evidence),
+          ...(evidence.baseline.isChecklist ? [...unloggedWrites(evidence), ...failedDeployments(evidence)] : []),
         ]
       : []),
   ];

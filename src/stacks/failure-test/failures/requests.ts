@@ -50,7 +50,6 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
   // Blames the unreached service, else the one whose call fails, else the one that answers 5xx, else the entry.
   const subject = subjects.get(route.misses ?? '') ?? caller ?? subjects.get(errorConnection?.to?.id ?? '') ?? entry;
   const explanation = route.misses && route.status === 404 ? null : explainFinding(finding, evidence);
-  const fullName = (route.misses ? entry : subject).service.name;
   const { name } = subject;
   const target = finding?.figures.target ?? '';
   const status = errorConnection?.lastStatus;
@@ -80,8 +79,7 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
       : (explanation?.cause ?? fallbackCause),
     remedy: hasStaleAddress
       ? t`Let ${name} look the name up again, or call the service by its own name, whose virtual IP outlives its tasks.`
-      : (explanation ?? selfCall)?.remedy ||
-        t`Check the settings of ${name}, and read \`docker service logs ${fullName}\`.`,
+      : ((explanation ?? selfCall)?.remedy ?? ''),
     setting: route.misses ? ['deploy', 'labels'] : callSetting,
     restsOn,
     ...(route.misses &&

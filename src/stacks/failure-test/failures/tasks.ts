@@ -259,6 +259,25 @@ export function failedJobs(evidence: Evidence): Failure[] {
   });
 }
 
+/** Reports a deployment that Swarm has paused or taken back, after which the files say one thing and the tasks another. */
+export function failedDeployments(evidence: Evidence): Failure[] {
+  return evidence.baseline.services.flatMap((subject) => {
+    const { name, service } = subject;
+    const { state = '', message = '' } = service.updateStatus ?? {};
+    if (!/paused|rollback/.test(state)) return [];
+    return failure(subject, evidence, {
+      is: 'tasks-missing',
+      problem: 'not-running',
+      symptom:
+        state === 'rollback_completed'
+          ? t`The new version of ${name} was rolled back.`
+          : t`The update of ${name} has paused.`,
+      cause: `“${message}”`,
+      setting: ['image'],
+    });
+  });
+}
+
 const slowRecoveryProblem = (subject: Subject, baseline: Baseline): ProblemId =>
   isBackground(subject, baseline) ? 'slow-restart' : 'long-outage';
 

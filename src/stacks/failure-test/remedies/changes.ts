@@ -1,62 +1,16 @@
 /** The changes to a stack file that may cure each problem, the best first. None repeats what the service has already. */
 import { t } from '@lingui/core/macro';
-import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import type { Edit } from '../../edit/edit-stack.ts';
-import type { Baseline } from '../baseline.ts';
 import { hostFolderOf } from '../data-markers.ts';
 import { newerTraefik } from '../failures/old-clients.ts';
-import { hasGuessedConfiguration, isGuessed } from '../failures/premises.ts';
 import { versionAdvice } from '../failures/store-settings.ts';
 import { isBehindTraefik } from '../routes.ts';
-import { PIN, type Subject, startsFirst, writtenImage } from '../subjects.ts';
-
-export interface Change {
-  words: string;
-  price: string[];
-  edits: Edit[];
-}
-
-export interface Patient extends Subject {
-  baseline: Baseline;
-  /** The node to pin it to, if there is a safe one. */
-  home: string | undefined;
-}
-
-/** False: it does not apply. */
-type Option = Change | false;
+import { PIN, startsFirst } from '../subjects.ts';
+import { at, type Change, literally, newVolumeName, type Option, type Patient, stopFirst, together } from './change.ts';
+import { healthCheck } from './health-checks.ts';
 
 const NANOS = 1e9;
-
-const at = ({ service }: Subject, setting: string): string[] => [
-  'services',
-  service.name.slice(`${service.stack}_`.length),
-  ...setting.split('.'),
-];
-
-/** The first is needed, and the others come with it where they apply. */
-function together(first: Option, ...others: Option[]): Option {
-  const all = [first, ...others].filter((one) => one !== false);
-  return (
-    first && {
-      words: sentences(...all.map(({ words }) => words)),
-      price: all.flatMap(({ price }) => price),
-      edits: all.flatMap(({ edits }) => edits),
-    }
-  );
-}
-
-function stopFirst(one: Patient): Option {
-  const orders = { update_config: one.spec.UpdateConfig?.Order, rollback_config: one.spec.RollbackConfig?.Order };
-  const keys = Object.entries(orders).flatMap(([key, order]) => (order === 'start-first' ? key : []));
-  return (
-    keys.length > 0 && {
-      words: t`Use \`order: stop-first\`, so that the old task makes room for the new one.`,
-      price: [t`Each task is away for a moment during an update.`],
-      edits: keys.map((key) => ({ path: at(one, `deploy.${key}.order`), set: 'stop-first' })),
-    }
-  );
-}
 
 /** On one node, the old and the new task of a start-first update would meet in the same volume. */
 function pin(one: Patient, node = one.home): Option {
@@ -65,6 +19,8 @@ function pin(one: Patient, node = one.home): Option {
   if (!node || !from || room.every(({ machine }) => machine === from)) return false;
   return together(
     {
+      label: t`Pin ${name} to ${node}`,
+      summary: t`keeps the data, but does not survive ${node}`,
       words: t`Pin the service to the node that has its data. On your swarm, use that node's name.`,
       price: [
         t`${name} is down while ${node} is.`,
@@ -107,14 +63,13 @@ const onePerNode = (one: Patient): Option =>
 
 function namedVolume(one: Patient): Option {
   if (versionAdvice(one, one.baseline)) return false;
-  const { markers, places } = one.baseline;
+  const { markers } = one.baseline;
   const fleeting = markers.filter(({ serviceId, kind }) => serviceId === one.id && /anonymous|container/.test(kind));
   const targets = [...new Set(fleeting.map(({ target }) => target))];
   const edits = targets.flatMap((target, index): Edit[] => {
-    let volume = `${at(one, '')[1]}-data${index || ''}`;
-    while (places.has(['volumes', volume])) volume += '-new';
+    const volume = newVolumeName(one, `${at(one, '')[1]}-data${index || ''}`);
     return [
-      { path: at(one, 'volumes'), removeItems: new RegExp(`^${target.replace(/\W/g, '\\$&')}/?$`) },
+      { path: at(one, 'volumes'), removeItems: new RegExp(`^${literally(target)}/?$`) },
       { path: at(one, 'volumes'), append: `${volume}:${target}` },
       { path: ['volumes', volume], set: null },
     ];
@@ -126,7 +81,7 @@ function namedVolume(one: Patient): Option {
   };
 }
 
-const fixedHostname = (one: Patient): Option =>
+export const fixedHostname = (one: Patient): Option =>
   one.live.length === 1 &&
   !one.spec.TaskTemplate.ContainerSpec?.Hostname &&
   (one.store?.folder ?? '').includes(one.live[0]!.container.id.slice(0, 12)) && {
@@ -135,47 +90,7 @@ const fixedHostname = (one: Patient): Option =>
     edits: [{ path: at(one, 'hostname'), set: one.name.replace(/[_.]/g, '-') }],
   };
 
-/** The modelled web servers whose Dockerfiles install curl. That of nginx does so at least since 1.20. */
-const HAS_CURL = /^(?!.*(slim|fpm|cli|@))(nginx(:(1\.[2-9]\d|[a-z]).*)?|(wordpress|drupal)(:.*)?)$/;
-
-/** A stand-in has every tool and answers on every port that is named, so it would pass a check that the real image fails. */
-function canTryCheck(one: Patient): boolean {
-  const { live, baseline } = one;
-  const { ports, calls, response, status } = one.behaviour;
-  const isModelled = !live[0]!.container.standIn && (ports ?? calls ?? response ?? status) === undefined;
-  const isGiven =
-    !hasGuessedConfiguration(one, baseline) &&
-    !['image', 'ports', 'environment'].some((key) => isGuessed(key, one, baseline));
-  return isModelled && isGiven && HAS_CURL.test(writtenImage(one));
-}
-
-function healthCheck(one: Patient): Option {
-  const { service, live, behaviour, baseline } = one;
-  const { health } = live[0]!.container;
-  const [port] = baseline.routes.flatMap(
-    ({ port, dialled }) =>
-      dialled.get(one.id) ?? service.ports.find(({ published }) => published === port)?.target ?? [],
-  );
-  if (port === undefined || !canTryCheck(one)) return false;
-  // Any status will do, because nothing says that the real site has a page at the root.
-  const test = `curl -so /dev/null http://127.0.0.1:${port}/`;
-  const period = Math.ceil((behaviour.startup ?? 0) / 1e6) + 30;
-  const lacksStartPeriod = Object.values(baseline.places.texts).some((text) =>
-    /^version: *["']?3\.[0-3]\b/m.test(text),
-  );
-  const patience: Record<string, number | string> = lacksStartPeriod
-    ? { retries: Math.ceil(period / 5) }
-    : { start_period: `${period}s` };
-  return (
-    health === undefined && {
-      words: t`Add a \`healthcheck\`. A new task then gets requests, and the update goes on, only once it is healthy.`,
-      price: [t`A task that stops answering at that address is replaced.`],
-      edits: [{ path: at(one, 'healthcheck'), set: { test, interval: '5s', ...patience } }],
-    }
-  );
-}
-
-function virtualIpForTraefik(one: Patient): Option {
+export function virtualIpForTraefik(one: Patient): Option {
   const keys = Object.keys(one.service.labels ?? {}).join(' ');
   // Traefik refuses a service that has labels of both providers.
   const label = /traefik\.([\w-]+\.)?frontend\./.test(keys)
@@ -190,7 +105,7 @@ function virtualIpForTraefik(one: Patient): Option {
   );
 }
 
-const oneAtATime = (one: Patient): Option =>
+export const oneAtATime = (one: Patient): Option =>
   one.live.length > 1 &&
   (one.spec.UpdateConfig?.Parallelism ?? 1) !== 1 && {
     words: t`Update one task at a time, with \`parallelism: 1\`.`,
@@ -198,14 +113,16 @@ const oneAtATime = (one: Patient): Option =>
     edits: [{ path: at(one, 'deploy.update_config.parallelism'), set: 1 }],
   };
 
-const rollBack = (one: Patient): Option =>
+export const rollBack = (one: Patient): Option =>
   one.spec.UpdateConfig?.FailureAction !== 'rollback' && {
+    label: t`Roll back on failure`,
+    summary: t`the old version returns unasked`,
     words: t`Let Swarm roll back by itself, with \`failure_action: rollback\`.`,
     price: [t`The old version returns unasked, so it must cope with whatever the new one has written.`],
     edits: [{ path: at(one, 'deploy.update_config.failure_action'), set: 'rollback' }],
   };
 
-const noFailureRatio = (one: Patient): Option =>
+export const noFailureRatio = (one: Patient): Option =>
   Boolean(one.spec.UpdateConfig?.MaxFailureRatio) && {
     words: t`Remove \`max_failure_ratio\`.`,
     price: [t`A single failed task stops an update.`],
@@ -240,7 +157,7 @@ const shortInterval = (one: Patient): Option =>
     edits: [{ path: at(one, 'healthcheck.interval'), set: '30s' }],
   };
 
-const unpin = (one: Patient): Option => ({
+export const unpin = (one: Patient): Option => ({
   words: t`Remove the constraint that names the node.`,
   price: [t`Every node has to be able to pull and run the image.`],
   edits: [{ path: at(one, 'deploy.placement.constraints'), removeItems: PIN }],

@@ -1,36 +1,43 @@
-/** Deploys an imported stack once more, on a new swarm like the one that it was imported for. */
+/** Deploys changed stack files on a copy of the cluster, as the user would. */
 import type { Service } from '../../../docker/engine-api.ts';
 import { CallError } from '../../../protocol/call-error.ts';
-import { sandboxOf } from '../../../sandbox/copy/sandbox.ts';
+import { homePath } from '../../../protocol/host-files.ts';
 import { Trial } from '../../../sandbox/copy/trial.ts';
 import { managerOf } from '../../../sandbox/observer/standing.ts';
-import { formWorld } from '../../../sandbox/simulation/world.ts';
-import { runDeployment } from '../../import/read-import.ts';
-import { deployCommand } from '../../import/scenario-for-stack.ts';
+import { WorldDriver } from '../../../sandbox/simulation/world-driver.ts';
+import { PROGRESS_LINE } from '../../import/read-import.ts';
 import type { Baseline } from '../baseline.ts';
 import type { TestOrder } from '../test-order.ts';
 
-/** Throws `CallError` if Docker refuses the files. */
-export async function deployAnew(
-  { start: { decisions: _, ...original }, places }: Baseline,
+const COLUMNS = 1000;
+const LIMIT_SECONDS = 300;
+
+/** `commands` run first. Throws `CallError` if one of them fails, or if Docker refuses the files. */
+export async function redeploy(
+  { source, unmarkedCopy }: Baseline,
   changed: Readonly<Record<string, string>>,
+  commands: readonly string[],
   { platform, isCancelled }: TestOrder,
 ): Promise<Trial> {
-  const start = { ...original, files: { ...original.files, ...places.texts, ...changed } };
-  const world = formWorld(start);
-  const { runner } = sandboxOf(world, start, {}, platform);
-  const { exit, messages } = await runDeployment(runner, start, deployCommand(start));
-  if (exit !== 0) throw new CallError(messages.at(-1) ?? '');
+  const { host, command, shell, runner: original } = source!;
+  const { world } = unmarkedCopy();
+  const runner = original.fork(new WorldDriver(world, platform));
+  for (const [file, text] of Object.entries(changed)) runner.host(host)!.files.write(homePath(file), text);
+  const ownShell = runner.createShell(host, shell)!;
+  for (const line of [...commands, command]) {
+    const { exit, screen } = await runner.run(host, line, COLUMNS, LIMIT_SECONDS, { ownShell });
+    if (exit !== 0) throw new CallError(screen.findLast((one) => !PROGRESS_LINE.test(one)) ?? '');
+  }
   return Trial.of(world, platform, isCancelled);
 }
 
 /**
- * Returns true if a new deployment of the unchanged files gives the cluster under test. If not, a problem may come from
- * a later command or fault, and would seem cured by any change to the files.
+ * Returns true if a deployment of the unchanged files changes no service. If it does, a problem may come from a later
+ * command, and would seem cured by any change to the files.
  */
 export async function filesDescribe(baseline: Baseline, order: TestOrder): Promise<boolean> {
   try {
-    return outlineOf(await deployAnew(baseline, {}, order)) === outlineOf(baseline.copy());
+    return specsOf(await redeploy(baseline, {}, [], order)) === specsOf(baseline.unmarkedCopy());
   } catch (error) {
     // Files that Docker refuses describe nothing.
     if (error instanceof CallError) return false;
@@ -38,24 +45,7 @@ export async function filesDescribe(baseline: Baseline, order: TestOrder): Promi
   }
 }
 
-/** Returns the cluster's service specs, nodes and faults as a text, for comparing two clusters. */
-function outlineOf(trial: Trial): string {
-  const snapshot = trial.world.snapshot();
-  const rows = [
-    ...(trial.get<Service[]>(managerOf(snapshot), '/services') ?? []).map(({ Spec }) => Spec),
-    ...snapshot.nodes.map(({ machine, role, state, availability, labels }) => [
-      machine,
-      role,
-      state,
-      availability,
-      labels,
-    ]),
-    ...snapshot.machines.map(({ name, closedPorts, troubles }) => [name, closedPorts, troubles]),
-    ...(snapshot.links ?? []),
-  ];
-  // Removes the 25-character ids of networks, secrets and configs, because they are random.
-  return rows
-    .map((row) => JSON.stringify(row).replace(/"[a-z\d]{25}"/g, ''))
-    .sort()
-    .join();
+function specsOf(trial: Trial): string {
+  const services = trial.get<Service[]>(managerOf(trial.world.snapshot()), '/services') ?? [];
+  return JSON.stringify(services.map(({ Spec }) => Spec));
 }

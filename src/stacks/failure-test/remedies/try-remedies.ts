@@ -1,11 +1,12 @@
 /**
  * Tries to fix each problem that the failure test found: makes a candidate change in a copy of the stack files, deploys
- * that on a new swarm, and runs the experiments again. Only a change that passes is offered as a fix.
+ * that on a copy of the cluster, and runs the experiments again. Only a change that passes is offered as a fix.
  */
 import { t } from '@lingui/core/macro';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { shortList } from '../../../diagnosis/words/wording.ts';
 import { CallError } from '../../../protocol/call-error.ts';
+import type { FixedFiles } from '../../../protocol/checklist.ts';
 import type { Experiment, Failure, Problem } from '../../../protocol/failure-test.ts';
 import { SEVERITIES } from '../../../protocol/stack-problems.ts';
 import { editStack } from '../../edit/edit-stack.ts';
@@ -18,29 +19,26 @@ import { coverageOf } from '../report.ts';
 import { relations } from '../rounds.ts';
 import { idOf, runExperiments } from '../run-experiments.ts';
 import type { TestOrder } from '../test-order.ts';
-import { type Change, changesFor } from './changes.ts';
+import type { Change } from './change.ts';
+import { changesFor } from './changes.ts';
 import { homesOf } from './homes.ts';
-import { deployAnew, filesDescribe } from './redeploy.ts';
+import { filesDescribe, redeploy } from './redeploy.ts';
 
-/** The texts by their keys in `Start.files`. */
-export interface FixedFiles {
-  before: Record<string, string>;
-  after: Record<string, string>;
-}
-
-interface Context extends TestOrder {
+export interface Context extends TestOrder {
   baseline: Baseline;
   ran: readonly Experiment[];
 }
 
 /** One service that has a problem, with its remaining candidate changes. */
-interface Treatment {
+export interface Treatment {
   service: string;
   /** The first is being tried. */
   changes: Change[];
   /** Why the first change that failed did so. */
   setback?: string;
 }
+
+type Target = Pick<Problem, 'id' | 'experiments'>;
 
 /** Each attempt runs the experiments again. */
 const MOST_ATTEMPTS = 5;
@@ -82,12 +80,13 @@ export async function tryRemedies(
 }
 
 /** Returns null if changes can be tried. */
-async function whyChangesCannotBeTried(context: Context): Promise<string | null> {
+export async function whyChangesCannotBeTried(context: Context): Promise<string | null> {
   const { baseline } = context;
-  if (Object.keys(baseline.places.texts).length === 0) return t`Changes are tried only for an imported stack file.`;
+  if (Object.keys(baseline.places.texts).length === 0)
+    return t`Changes are tried only for a stack that was deployed from a file.`;
   return (await filesDescribe(baseline, context))
     ? null
-    : t`No change was tried, because the running cluster differs from a new import of the files.`;
+    : t`No change was tried, because what runs differs from the files. Deploy them, and test again.`;
 }
 
 function describeFailedChanges(treatments: readonly Treatment[], { places }: Baseline): string {
@@ -105,11 +104,11 @@ function describeFailedChanges(treatments: readonly Treatment[], { places }: Bas
  * Returns the fix, or null if none works. The services are changed together. One whose change fails gets its next, so
  * the diff is exactly what was tried last. A fix's `price` lists its drawbacks.
  */
-async function findFix(
-  problem: Problem,
+export async function findFix(
+  problem: Target,
   treatments: readonly Treatment[],
   context: Context,
-): Promise<(Pick<Problem, 'fix'> & { files: FixedFiles }) | null> {
+): Promise<(Pick<Problem, 'fix'> & { files: FixedFiles; recoverySeconds?: number | undefined }) | null> {
   const { texts } = context.baseline.places;
   const edited = (some: readonly Treatment[]): Record<string, string> | null =>
     editStack(
@@ -121,7 +120,7 @@ async function findFix(
     const active = treatments.filter(({ changes }) => changes.length > 0);
     if (active.length === 0) return null;
     const after = edited(active);
-    const { objections, risks } = after
+    const { objections, risks, recoverySeconds } = after
       ? await retest(problem, active, after, context)
       : refusal(
           active.filter((one) => !edited([one])),
@@ -130,6 +129,7 @@ async function findFix(
     if (after && objections.size === 0) {
       const keys = Object.keys(after);
       return {
+        recoverySeconds,
         files: { before: Object.fromEntries(keys.map((key) => [key, texts[key]!])), after },
         fix: {
           services: active.map(({ service }) => service),
@@ -152,6 +152,8 @@ interface Retest {
   /** Why the change is rejected, by service. An objection that names no changed service counts against all. */
   objections: Map<string, string>;
   risks: string[];
+  /** The longest time until all services were back after the loss of a node. */
+  recoverySeconds?: number;
 }
 
 const refusal = (blamed: readonly Treatment[], why: string): Retest => ({
@@ -160,13 +162,14 @@ const refusal = (blamed: readonly Treatment[], why: string): Retest => ({
 });
 
 async function retest(
-  problem: Problem,
+  problem: Target,
   active: readonly Treatment[],
   files: Record<string, string>,
   context: Context,
 ): Promise<Retest> {
   try {
-    const trial = await deployAnew(context.baseline, files, context);
+    const commands = active.flatMap(({ changes }) => changes[0]!.commands ?? []);
+    const trial = await redeploy(context.baseline, files, commands, context);
     return await judgeChange(problem, active, await prepareBaseline(trial, context.baseline), context);
   } catch (error) {
     if (error instanceof CallError)
@@ -183,7 +186,7 @@ async function retest(
  * error appears, or if requests reach fewer services. A new problem that is no error is only listed as a risk.
  */
 async function judgeChange(
-  problem: Problem,
+  problem: Target,
   active: readonly Treatment[],
   changedBaseline: Baseline,
   context: Context,
@@ -201,17 +204,25 @@ async function judgeChange(
   // Such a change could make two writers, who met only by chance before, meet for good.
   const movesData = paths.some((path) => path.includes('placement') || path.includes('volumes'));
   const mayBeWorse = (one: Failure): boolean => movesData && one.problem === 'two-writers' && isTreated(one.service);
-  const onlyUpdates = paths.every((path) => path.includes('update_config'));
+  const onlyUpdates = paths.length > 0 && paths.every((path) => path.includes('update_config'));
   const plans = plansFor(changedBaseline).filter(
     (plan) => !onlyUpdates || showedProblem(plan) || plan.isUpdate || plan.kind === 'broken-release',
   );
   const result: Retest = { objections: new Map(), risks: [] };
+  // Swarm may have taken the change back, and a paused update has not reached every task.
+  const untaken = treated.filter(({ service }) => /paused|rollback/.test(service.updateStatus?.state ?? ''));
+  for (const { name, service } of untaken)
+    result.objections.set(service.name, t`The update of ${name} does not finish.`);
+  if (untaken.length > 0) return result;
   // Runs the experiments that showed the problem first, because most bad changes fail there.
   for (const batch of [
     plans.filter(showedProblem),
     plans.filter((plan) => !showedProblem(plan) && mayBeAffected(plan)),
   ]) {
     const outcomes = await runExperiments(batch, changedBaseline);
+    for (const { kind, recoverySeconds } of outcomes.map(({ experiment }) => experiment))
+      if (kind === 'node' || kind === 'leader')
+        result.recoverySeconds = Math.max(result.recoverySeconds ?? 0, recoverySeconds ?? 0);
     for (const failure of outcomes.flatMap(({ experiment }) => experiment.failures)) {
       const [title, name] = [titleOf(failure.problem), changedBaseline.places.nameOf(failure.service)];
       if (failure.problem === problem.id && isTreated(failure.service))

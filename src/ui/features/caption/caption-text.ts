@@ -10,7 +10,7 @@ import { isRecapOld } from '../../../diagnosis/caption/old-recap.ts';
 import { withSecondLine } from '../../../diagnosis/caption/second-line.ts';
 import { describeStory } from '../../../diagnosis/stories/story-words.ts';
 import { type CaptionText, captionLines } from '../../../diagnosis/words/wording.ts';
-import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { EventId, Micros, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { FailureReport } from '../../../protocol/failure-test.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { currentOf, type StoryView } from '../../../protocol/story.ts';
@@ -31,7 +31,10 @@ export interface CaptionContext extends IdleCaptionOptions {
   hasMoves: boolean;
   /** The request that the user is following hop by hop. */
   followed: Followed | null;
-  report: FailureReport | null;
+  /** The result of the failure test, from its panel or the checklist. */
+  report: Pick<FailureReport, 'headline' | 'lead' | 'at'> | null;
+  /** The report is a standing goal, which returns to the caption. */
+  isGoal?: boolean;
   stepBeganAt: CaptionInput['stepBeganAt'];
   /** Returns an event, if the page still has it. */
   eventWithId(id: EventId): TraceEvent | undefined;
@@ -51,13 +54,23 @@ export function captionOf(snapshot: Snapshot, context: CaptionContext): Caption 
     ...snapshot,
     ...(dropsRecap && { story: null }),
     isFollowing: followed !== null,
-    reportAt: report?.at,
+    reportAt: report && context.isGoal ? goalTime(report.at, snapshot) : report?.at,
     stepBeganAt,
   });
   const { topic, story, offer, told } = choice;
   const describe = DESCRIBERS[topic.is] as Describer<CaptionTopic['is']>;
   const text = withSecondLine(describe(topic, snapshot, context), choice, snapshot.findings ?? []);
   return { ...text, topic: topic.is, story, offer, told };
+}
+
+/** The answer to a typed request keeps the caption from the goal for this long. */
+const ANSWER_STAYS = 15_000_000;
+
+/** Dates a goal so that it outlasts the recap of its deployment, and gives way to whatever the user does after it. */
+function goalTime(announcedAt: Micros, { now, lastAction, typedRequest }: Snapshot): Micros {
+  const askedAt = typedRequest?.endedAt ?? 0;
+  const isBusy = (lastAction?.at ?? 0) > announcedAt || (askedAt > announcedAt && now - askedAt < ANSWER_STAYS);
+  return isBusy ? announcedAt : now;
 }
 
 type Describer<Name extends CaptionTopic['is']> = (

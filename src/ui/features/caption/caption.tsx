@@ -12,6 +12,7 @@ import { openWhy } from '../../actions/open-why.ts';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
+import { useChecklist } from '../../state/checklist.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { firstPaint } from '../../state/first-paint.ts';
 import { isFollowing } from '../../state/followed.ts';
@@ -55,7 +56,8 @@ function StandardCaption({ count, parts, text }: CaptionProps & { parts: StoryPa
   const usual = mainControl({ story, isStepping, hasFix: Boolean(fix), hasRequest: offer !== undefined, hidden });
   const hasCount = showsProblemCount(useFindings(), told, Boolean(text.why));
   const yielding = useCanAskWhatIf() ? yieldsToWhatIf(story, usual, hasCount) : null;
-  const main = yielding === 'main' ? null : usual;
+  const goal = useChecklist(({ announcement }) => (text.topic === 'report' ? announcement : null));
+  const main = yielding === 'main' || goal?.experiment ? null : usual;
   return (
     <div data-caption data-control="caption" className="@container flex-none in-data-reading:hidden">
       <div className="flex h-15 gap-x-4 px-5 pb-1 @max-[640px]:h-auto @max-[640px]:flex-col @max-[640px]:px-4 desktop:low:h-13 desktop:low:flex-row desktop:low:gap-x-1 desktop:low:px-2 desktop:low:pb-0">
@@ -74,7 +76,8 @@ function StandardCaption({ count, parts, text }: CaptionProps & { parts: StoryPa
           ) : (
             <>
               {isSimulated && <FaultsMenu />}
-              {main === 'kill-leader' && isSimulated && <KillLeaderButton isPrimary={!isGuided} />}
+              {main === 'kill-leader' && isSimulated && <KillLeaderButton isPrimary={!isGuided && !goal} />}
+              {goal?.experiment && parts && <parts.WatchButton experiment={goal.experiment} />}
               {main === 'next' && parts && <parts.NextButton />}
               {main === 'step-by-step' && parts && <parts.StepByStepButton />}
               {main === 'replay' && story && parts && <parts.ReplayButton story={story} />}

@@ -8,6 +8,7 @@ import { keep } from '../../../lib/keep-rows.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { useCapability } from '../../state/capabilities.ts';
+import { useChecklist } from '../../state/checklist.ts';
 import { type ClusterState, historyKey, isMoving, useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
@@ -52,20 +53,23 @@ export function useCaption(parts: StoryParts | null): Caption {
 
 type CaptionSettings = Pick<
   CaptionContext,
-  'level' | 'invites' | 'isProjected' | 'isWatched' | 'hasMoves' | 'report' | 'stepBeganAt'
+  'level' | 'invites' | 'isProjected' | 'isWatched' | 'hasMoves' | 'report' | 'isGoal' | 'stepBeganAt'
 >;
 
 function useCaptionSettings(): CaptionSettings {
   const branch = useCluster((state) => state.branch);
+  const goal = useChecklist((state) => state.announcement);
+  const report = useFailureTest(({ isOpen, progress, result }) =>
+    isOpen && !progress && result?.branch === branch && !result.isOutdated ? result.report : null,
+  );
   return {
     level: useSettings((state) => state.narratorLevel),
     invites: !useIsGuided(),
     isProjected: useIsProjected(),
     isWatched: !useCapability('virtualTime'),
     hasMoves: useHiddenParts(({ hidden }) => !hidden.includes('moves')),
-    report: useFailureTest(({ isOpen, progress, result }) =>
-      isOpen && !progress && result?.branch === branch && !result.isOutdated ? result.report : null,
-    ),
+    report: goal ?? report,
+    isGoal: goal !== null,
     stepBeganAt: useGuide((state) => state.stepBeganAt ?? undefined),
   };
 }

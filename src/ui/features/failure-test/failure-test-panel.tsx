@@ -35,9 +35,9 @@ export function FailureTestPanel({
   onApply,
   notice,
 }: ShowInFileProps & ApplyFixProps & { notice: ReactNode }): JSX.Element {
-  const { progress, result, error, isImporting } = useFailureTest();
+  const { progress, result, error, isDeploying } = useFailureTest();
   const panel = useRef<HTMLElement>(null);
-  const isRunning = progress !== null || isImporting;
+  const isRunning = progress !== null || isDeploying;
   // biome-ignore lint/correctness/useExhaustiveDependencies: Run again and Cancel disappear with the focus.
   useEffect(() => {
     // Takes the focus when a test starts or ends, unless the user is typing or in a dialog.
@@ -73,7 +73,7 @@ export function FailureTestPanel({
       )}
       <div className="min-h-0 flex-1 space-y-2 overflow-y-auto overscroll-contain px-3 pb-3">
         <p role="status" className="px-1 text-body font-[650]">
-          {runningText(isImporting, progress) ?? shownResult?.report.headline}
+          {runningText(isDeploying, progress) ?? shownResult?.report.headline}
         </p>
         {progress && <Progress progress={progress} />}
         {shownResult &&
@@ -92,8 +92,8 @@ export function FailureTestPanel({
 }
 
 /** Says what the test is doing, or returns null if it is not running. */
-function runningText(isImporting: boolean, progress: FailureTestProgress | null): string | null {
-  if (isImporting) return t`Importing the stack again…`;
+function runningText(isDeploying: boolean, progress: FailureTestProgress | null): string | null {
+  if (isDeploying) return t`Deploying the stack again…`;
   if (!progress) return null;
   return progress.isRemedy
     ? t`Trying remedies on copies of the files…`

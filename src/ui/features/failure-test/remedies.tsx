@@ -26,7 +26,7 @@ export function Remedies({ problem, onApply }: ApplyFixProps & { problem: Proble
             <Button
               variant="primary"
               size="small"
-              tooltip={t`Changes the file and tests it on a new cluster, which replaces this one.`}
+              tooltip={t`Changes the file, deploys it and tests again.`}
               onClick={() => onApply(problem)}
             >
               {t`Apply`}
@@ -74,7 +74,7 @@ function RemedyTexts({ cases, total }: { cases: Problem['cases']; total: number 
 const LINE_COLOURS: Record<string, string> = { '+': 'bg-accent-soft text-accent', '-': 'bg-danger-soft text-danger' };
 
 /** Shows a unified diff. Only changed lines wrap, because the change is often at their end. */
-function Diff({ file, diff }: Fix['changes'][number]): JSX.Element {
+export function Diff({ file, diff }: Fix['changes'][number]): JSX.Element {
   return (
     <section aria-label={t`Changes to ${file}`} className="overflow-hidden rounded-control bg-card">
       <CodeLines className="font-mono text-small whitespace-pre-wrap *:block *:pr-1.5 *:pl-[12ch] *:-indent-[11ch]">

@@ -1,0 +1,72 @@
+/** The checklist: the failure test's result as five promises that a stack keeps or breaks. Its sentences are in the user's language. */
+import type { FilePlace, Fix } from './failure-test.ts';
+import type { ProblemId } from './stack-problems.ts';
+
+export const PROMISES = ['answers', 'survives', 'data', 'updates', 'rollback'] as const;
+export type PromiseId = (typeof PROMISES)[number];
+
+/** The failure that breaks a promise. */
+export interface Breach {
+  problem: ProblemId;
+  /** The name of the service that has to change. */
+  service: string;
+  /** The id of the experiment that shows it. */
+  experiment: string;
+  /** "If node3 fails, db loses its data." */
+  lead: string;
+  /** The caption's second line. */
+  rest: string;
+  cause: string;
+  /** What to do if no change can be offered. May be empty. */
+  advice: string;
+  place: FilePlace | null;
+}
+
+export interface PromiseVerdict {
+  id: PromiseId;
+  /** `untested`: the stack gives nothing to try, or does not run. */
+  state: 'waiting' | 'kept' | 'broken' | 'untested';
+  /** What was tried and what was not, or why nothing was. */
+  note: string;
+  /** The services on which it rests, and whose real programs did not run. */
+  standIns: readonly string[];
+  breach?: Breach;
+}
+
+export interface Checklist {
+  stack: string;
+  /** The host that has the stack's files. */
+  host: string;
+  /** In the order of `PROMISES`. */
+  verdicts: readonly PromiseVerdict[];
+}
+
+/** The texts of stack files, by their paths from the home folder. */
+export interface FixedFiles {
+  before: Record<string, string>;
+  after: Record<string, string>;
+}
+
+/** A change with which the experiments ran again on a copy: the breach went, and no error appeared. */
+export interface Remedy extends Omit<Fix, 'services'> {
+  /** "Store it on NFS" */
+  label: string;
+  /** Its gain and its price in a few words. */
+  summary: string;
+  words: string;
+  /** What has to run before the files are deployed. */
+  commands: readonly string[];
+  files: FixedFiles;
+}
+
+export interface Remedies {
+  remedies: readonly Remedy[];
+  /** Why there is none. May be empty. */
+  whyNone: string;
+}
+
+/** Returns the promise to work on: the first broken one, once all before it are judged. */
+export function goalOf({ verdicts }: Checklist): PromiseVerdict | undefined {
+  const first = verdicts.find(({ state }) => state === 'broken' || state === 'waiting');
+  return first?.breach && first;
+}

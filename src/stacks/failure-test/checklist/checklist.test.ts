@@ -1,0 +1,123 @@
+// @module-tag slow
+import { expect, test } from 'vitest';
+import { goalOf } from '../../../protocol/checklist.ts';
+import { BUILD_NOTES, CheckedStack, DEPLOY_NOTES } from '../../../testing/fixtures/checked-stack.ts';
+
+const SLOW = { timeout: 600_000 };
+const LONG = { ...SLOW, tags: ['long'] };
+const ALL_KEPT = ['kept', 'kept', 'kept', 'kept', 'kept'];
+const statesOf = ({ verdicts }) => verdicts.map(({ state }) => state);
+const starter = () => CheckedStack.open('my-app', {}, BUILD_NOTES, DEPLOY_NOTES);
+const typed = (text) =>
+  CheckedStack.open('3+2', { 'shop/s.yml': text }, 'cd shop', 'docker stack deploy -c s.yml shop');
+
+test('the starter breaks three promises, and its remedies lead to all five', SLOW, async () => {
+  const stack = await starter();
+  const first = await stack.check();
+  expect(statesOf(first)).toEqual(['kept', 'kept', 'broken', 'broken', 'broken']);
+  expect(first.verdicts.flatMap(({ standIns }) => standIns)).toEqual([]);
+  expect(goalOf(first).breach).toMatchObject({
+    lead: expect.stringMatching(/^If node\d fails, db loses its data/),
+    place: { file: 'notes/stack.yml', line: 15 },
+  });
+  const [shared, pinned] = (await stack.remedies(first)).remedies;
+  expect(shared.summary).toMatch(/^back in \d+\ss; does not survive that server/);
+  expect(pinned.summary).toMatch(/does not survive node\d/);
+  await stack.apply(shared);
+  const { applied, checklist } = await stack.follow();
+  expect(applied).toEqual(['Add a health check', 'Roll back on failure']);
+  expect(statesOf(checklist)).toEqual(ALL_KEPT);
+
+  await stack.run('curl -s -d text=tea localhost:8080');
+  const node = (await stack.run('docker service ps -f desired-state=running --format {{.Node}} notes_db')).trim();
+  await stack.swarm.fault('power-off', node);
+  await stack.swarm.time.advance(90);
+  expect((await stack.swarm.run(node === 'node2' ? 'node3' : 'node2', 'curl -s localhost:8080')).stdout).toContain(
+    'tea',
+  );
+});
+
+test('a pinned database keeps its data, but does not survive its node until it moves to NFS', LONG, async () => {
+  const stack = await starter();
+  await stack.apply((await stack.remedies(await stack.check())).remedies[1]);
+  const pinned = await stack.check();
+  expect(statesOf(pinned).slice(1, 3)).toEqual(['broken', 'kept']);
+  await stack.apply((await stack.remedies(pinned)).remedies[0]);
+  expect(statesOf(await stack.check()).slice(1, 3)).toEqual(['kept', 'kept']);
+});
+
+const OWN = {
+  Redis: {
+    base: 'node:24-slim',
+    client: 'redis',
+    code: `const db = require('redis').createClient({ url: 'redis://db:6379' });
+db.on('error', console.error);
+db.connect();
+const count = () => db.incr('visits');`,
+    db: 'image: redis:7',
+  },
+  PostgreSQL: {
+    base: 'node:22-alpine',
+    client: 'pg',
+    code: `const db = new (require('pg').Pool)({ host: 'db', user: 'postgres', password: 'x' });
+const count = async () => (await db.query('SELECT 1 AS n')).rows[0].n;`,
+    db: 'image: postgres:17\n    environment: { POSTGRES_PASSWORD: x }',
+  },
+  MySQL: {
+    base: 'node:26',
+    client: 'mysql2',
+    code: `const db = require('mysql2/promise').createPool({ host: 'db', user: 'root', password: 'x' });
+const count = async () => (await db.query('SELECT 1 AS n'))[0][0].n;`,
+    db: 'image: mysql:8.4\n    environment: { MYSQL_ROOT_PASSWORD: x }\n    volumes:\n      - { type: volume, source: data, target: /var/lib/mysql }\nvolumes:\n  data:',
+  },
+};
+
+// The swarm has no file server, and its registry keeps the images in its task.
+test.each(Object.keys(OWN))('an own application with %s reaches all five', LONG, async (name) => {
+  const { base, client, code, db } = OWN[name];
+  const files = {
+    'own/Dockerfile': `FROM ${base}\nWORKDIR /app\nRUN npm install express ${client}\nCOPY app.js .\nCMD ["node", "app.js"]\n`,
+    'own/app.js': `${code}\nrequire('express')().get('/', async (req, res) => res.send(String(await count()))).listen(3000);\n`,
+    'own/stack.yml': `services:\n  web:\n    image: 127.0.0.1:5000/own:$TAG\n    ports: ["80:3000"]\n    deploy:\n      replicas: 2\n  db:\n    ${db}\n`,
+  };
+  const prepare = `docker service create -q --name registry -p 5000:5000 registry:3 && cd own && export TAG=1 &&
+    docker build -q -t 127.0.0.1:5000/own:1 . && docker push -q 127.0.0.1:5000/own:1`;
+  const stack = await CheckedStack.open('3+2', files, prepare, 'docker stack deploy -c stack.yml own');
+  const { applied, checklist } = await stack.follow();
+  expect(statesOf(checklist)).toEqual(ALL_KEPT);
+  expect(applied).toEqual(expect.arrayContaining(['Store the images on NFS', 'Store it on NFS']));
+  if (name === 'Redis') expect(await stack.run('cat stack.yml')).toContain('--appendonly yes');
+});
+
+test('a stack file alone reaches all that it allows', SLOW, async () => {
+  const stack = await typed('services:\n  web:\n    image: nginx:1.27\n    ports: ["80:80"]\n');
+  expect(statesOf(await stack.check())).toEqual(['kept', 'kept', 'untested', 'broken', 'broken']);
+  expect(statesOf((await stack.follow()).checklist)).toEqual(['kept', 'kept', 'untested', 'kept', 'kept']);
+});
+
+test('a rollback must also catch a version that crashes, and a stand-in is named', SLOW, async () => {
+  const stack = await typed(`services:
+  web:
+    image: acme/web:1
+    ports: ["80:80"]
+    deploy:
+      update_config: { failure_action: rollback, monitor: 1s }
+`);
+  const { verdicts } = await stack.check();
+  expect(verdicts[0]).toMatchObject({ state: 'kept', standIns: ['web'] });
+  expect(verdicts[4].breach).toMatchObject({ experiment: 'broken-release:shop_web@crash' });
+  const { found } = await stack.port.call({ call: 'promise-remedies', promise: 'rollback' });
+  expect(found.remedies[0].changes[0].diff).toContain('monitor: 30s');
+});
+
+test('nothing else is promised while the stack does not answer', async () => {
+  const stack = await typed('services:\n  web:\n    image: nginx:1.27\n    ports: ["80:8080"]\n');
+  expect(statesOf(await stack.check())).toEqual(['broken', 'untested', 'untested', 'untested', 'untested']);
+});
+
+test('the report names the line and tries a fix for a file that was typed', SLOW, async () => {
+  const stack = await typed('services:\n  db:\n    image: redis:7\n    volumes: ["data:/data"]\nvolumes:\n  data:\n');
+  expect((await stack.swarm.failureTest()).problems).toMatchObject([
+    { cases: [{ place: { file: 'shop/s.yml', line: 4 } }], fix: { changes: [{ file: 'shop/s.yml' }] } },
+  ]);
+});

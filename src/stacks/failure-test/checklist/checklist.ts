@@ -1,0 +1,59 @@
+/** Runs the failure test for the checklist, which judges the stack that was deployed last by five promises. */
+import { t } from '@lingui/core/macro';
+import { CallError } from '../../../protocol/call-error.ts';
+import type { Checklist, PromiseId, Remedies, Remedy } from '../../../protocol/checklist.ts';
+import type { Experiment } from '../../../protocol/failure-test.ts';
+import { plansFor } from '../experiments/table.ts';
+import { beginTest } from '../failure-test.ts';
+import { idOf, runExperiments, type Script } from '../run-experiments.ts';
+import type { TestOrder } from '../test-order.ts';
+import { remediesFor } from './promise-remedies.ts';
+import { verdictsOf } from './verdicts.ts';
+
+export { unlessCancelled } from '../../../sandbox/copy/run-copies.ts';
+
+export interface JudgedStack {
+  checklist: Checklist;
+  remediesFor(promise: PromiseId, onRemedies: (remedies: readonly Remedy[]) => void): Promise<Remedies>;
+}
+
+/** `onChecklist` gets the verdicts after each experiment. Throws `CallError` and `Cancelled`. */
+export async function judgeStack(order: TestOrder, onChecklist: (checklist: Checklist) => void): Promise<JudgedStack> {
+  const baseline = await beginTest(order, true);
+  const { stack, host } = baseline.source!;
+  const plans = plansFor(baseline);
+  const checklistOf = (ran: readonly Experiment[]): Checklist => ({
+    stack,
+    host,
+    verdicts: verdictsOf(plans, ran, baseline),
+  });
+  const ran: Experiment[] = [];
+  // The first experiment only waits for the services. If they do not answer, the others would show nothing new.
+  for (const batch of [plans.slice(0, 1), plans.slice(1)]) {
+    if (checklistOf(ran).verdicts[0]!.state === 'broken') break;
+    const outcomes = await runExperiments(batch, baseline, undefined, (soFar) =>
+      onChecklist(checklistOf([...ran, ...soFar.map(({ experiment }) => experiment)])),
+    );
+    ran.push(...outcomes.map(({ experiment }) => experiment));
+  }
+  const checklist = checklistOf(ran);
+  return {
+    checklist,
+    async remediesFor(promise, onRemedies) {
+      const { breach } = checklist.verdicts.find(({ id }) => id === promise)!;
+      return breach ? remediesFor(breach, { ...order, baseline, ran }, onRemedies) : { remedies: [], whyNone: '' };
+    },
+  };
+}
+
+/** Runs one experiment on the cluster as it is now, with the data that it has gained since the test. */
+export async function repeatExperiment(order: TestOrder, id: string): Promise<Script> {
+  const baseline = await beginTest(order, true);
+  const [outcome] = await runExperiments(
+    plansFor(baseline).filter((plan) => idOf(plan) === id),
+    baseline,
+  );
+  if (!outcome || outcome.experiment.passed)
+    throw new CallError(t`The cluster has changed since the test, and no longer fails in this way.`);
+  return outcome.script;
+}

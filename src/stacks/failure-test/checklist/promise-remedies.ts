@@ -1,0 +1,132 @@
+/** Finds the remedies for a broken promise. Where the report offers one fix, the checklist compares alternatives. */
+import { t } from '@lingui/core/macro';
+import { duration } from '../../../diagnosis/words/wording.ts';
+import type { Breach, Remedies, Remedy } from '../../../protocol/checklist.ts';
+import type { ProblemId } from '../../../protocol/stack-problems.ts';
+import { lacksLog } from '../failures/data.ts';
+import { at, type Option, type Patient, stopFirst, together } from '../remedies/change.ts';
+import {
+  changesFor,
+  fixedHostname,
+  noFailureRatio,
+  oneAtATime,
+  rollBack,
+  unpin,
+  virtualIpForTraefik,
+} from '../remedies/changes.ts';
+import { checkOfPage, healthCheck } from '../remedies/health-checks.ts';
+import { homesOf } from '../remedies/homes.ts';
+import { sharedRegistry, sharedStorage } from '../remedies/shared-storage.ts';
+import { type Context, findFix, type Treatment, whyChangesCannotBeTried } from '../remedies/try-remedies.ts';
+import { PIN, startsFirst } from '../subjects.ts';
+
+/** `onRemedies` gets those that have passed so far. */
+export async function remediesFor(
+  { problem: id, service }: Breach,
+  context: Context,
+  onRemedies: (remedies: readonly Remedy[]) => void,
+): Promise<Remedies> {
+  const { baseline, ran } = context;
+  const subject = [...baseline.subjects.values()].find((one) => one.service.name === service);
+  const patient = subject?.live[0] && { ...subject, baseline, home: homesOf(baseline).get(subject.id) };
+  const treatments = (patient ? alternativesFor(id, patient) : [])
+    .map((options): Treatment => ({ service, changes: options.filter((one) => one !== false) }))
+    .filter(({ changes }) => changes.length > 0);
+  const obstacle = treatments.length > 0 ? await whyChangesCannotBeTried(context) : '';
+  if (obstacle !== null) return { remedies: [], whyNone: obstacle };
+  const shows = ran.filter(({ failures }) => failures.some((one) => one.problem === id && one.service === service));
+  const remedies: Remedy[] = [];
+  for (const treatment of treatments) {
+    const cure = await findFix({ id, experiments: shows.map((one) => one.id) }, [treatment], context);
+    if (!cure) continue;
+    const { words, edits, label = t`Change the file`, commands = [], ...change } = treatment.changes[0]!;
+    const { price, changes } = cure.fix!;
+    const [cost, time] = [change.summary ?? price[0] ?? '', duration(cure.recoverySeconds ?? 0)];
+    const movesData =
+      edits.some(({ path }) => path[0] === 'volumes') &&
+      !edits.some((edit) => 'append' in edit && PIN.test(edit.append));
+    const summary = movesData && cure.recoverySeconds ? t`back in ${time}; ${cost}` : cost;
+    remedies.push({ label, summary, words, price, changes, commands, files: cure.files });
+    onRemedies([...remedies]);
+  }
+  const setback = remedies.length === 0 && treatments[0]?.setback;
+  return { remedies, whyNone: setback ? t`Tried, and not offered: ${setback}` : '' };
+}
+
+/** Returns the alternatives. The changes of each are tried in turn, until one passes. */
+function alternativesFor(problem: ProblemId, one: Patient): Option[][] {
+  if (one.service.stack !== one.baseline.source?.stack) return [[sharedRegistry(one)]];
+  const usual = changesFor(problem, one);
+  const isPinned = one.service.constraints?.some((constraint) => PIN.test(constraint)) ?? false;
+  const shared = together(
+    sharedStorage(one),
+    isPinned && unpin(one),
+    one.store ? stopFirst(one) : false,
+    fixedHostname(one),
+    appendOnly(one),
+  );
+  switch (problem) {
+    case 'data-outside-mount':
+    case 'data-left-behind':
+    case 'host-folder':
+      return shared
+        ? [[shared], usual.map((change) => together(change, appendOnly(one)))]
+        : [[appendOnly(one), ...usual]];
+    case 'pinned':
+      return [
+        [
+          shared ||
+            (isPinned && one.baseline.markers.every((it) => it.serviceId !== one.id || it.isShared) && unpin(one)),
+        ],
+      ];
+    case 'dead-route':
+    case 'stale-address':
+      return [[...usual, checkOfPage(one)]];
+    case 'update-loses-requests':
+      return [smoothUpdates(one)];
+    case 'no-rollback':
+      return [[...usual, together(longerMonitor(one), rollBack(one), noFailureRatio(one)), noFailureRatio(one)]];
+    default:
+      return [usual];
+  }
+}
+
+function smoothUpdates(one: Patient): Option[] {
+  const overlap: Option = one.live.length === 1 &&
+    !startsFirst(one) && {
+      label: t`Start the new task first`,
+      summary: t`two versions run for a moment`,
+      words: t`Use \`order: start-first\`, so that the old task serves until the new one does.`,
+      price: [t`Two versions run side by side for a moment.`],
+      edits: [{ path: at(one, 'deploy.update_config.order'), set: 'start-first' }],
+    };
+  const others = [overlap, virtualIpForTraefik(one), !startsFirst(one) && oneAtATime(one)];
+  const [first = false, ...rest] = others.filter((option) => option !== false);
+  const checks = [healthCheck(one, true), healthCheck(one)].filter((check) => check !== false);
+  return checks.length > 0 ? checks.map((check) => together(check, ...others)) : [together(first, ...rest)];
+}
+
+const MONITOR_NANOS = 30e9;
+
+const longerMonitor = (one: Patient): Option =>
+  (one.spec.UpdateConfig?.Monitor ?? 0) < MONITOR_NANOS && {
+    label: t`Watch new tasks longer`,
+    words: t`Set \`monitor: 30s\`, so that a task that fails within that time fails the update.`,
+    price: [t`An update takes longer.`],
+    edits: [{ path: at(one, 'deploy.update_config.monitor'), set: '30s' }],
+  };
+
+function appendOnly(one: Patient): Option {
+  if (!lacksLog(one, one.baseline) || /bitnami/.test(one.service.image)) return false;
+  const written = one.baseline.places.written(one.service.name, 'command') ?? '';
+  const set = Array.isArray(written)
+    ? [...written.map(String), '--appendonly', 'yes']
+    : `${String(written)} --appendonly yes`.trim();
+  return {
+    label: t`Log every write`,
+    summary: t`loses at most a second`,
+    words: t`Start Redis with \`--appendonly yes\`, so that it writes each change to its folder.`,
+    price: [t`Redis may start empty once, and a power cut still takes the last second's writes.`],
+    edits: [{ path: at(one, 'command'), set }],
+  };
+}

@@ -1,0 +1,151 @@
+/** Reads the five promises from the experiments that have run so far. */
+import { t } from '@lingui/core/macro';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
+import { duration, shortList } from '../../../diagnosis/words/wording.ts';
+import { type Breach, PROMISES, type PromiseId, type PromiseVerdict } from '../../../protocol/checklist.ts';
+import type { Experiment, ExperimentKind, Failure } from '../../../protocol/failure-test.ts';
+import type { Baseline } from '../baseline.ts';
+import type { Plan } from '../plan.ts';
+import { coverageOf } from '../report.ts';
+import { isReached, routeText } from '../routes.ts';
+import { idOf } from '../run-experiments.ts';
+import type { Subject } from '../subjects.ts';
+
+interface Case {
+  experiment: Experiment;
+  failure: Failure;
+}
+
+const promiseOfKind = (kind: ExperimentKind): PromiseId =>
+  kind === 'start' ? 'answers' : kind === 'update' ? 'updates' : kind === 'broken-release' ? 'rollback' : 'survives';
+
+const harmsData = ({ is }: Failure): boolean => is === 'data-lost' || is === 'two-writers';
+
+/** The only judged service beside the stack is its registry. */
+const isOfRegistry = ({ service }: Failure, { source }: Baseline): boolean => !service.startsWith(`${source?.stack}_`);
+
+function promiseOf({ experiment, failure }: Case, baseline: Baseline): PromiseId | null {
+  // A service that is meant to end has promised nothing.
+  if (failure.problem === 'runs-once') return null;
+  if (harmsData(failure)) return isOfRegistry(failure, baseline) ? 'survives' : 'data';
+  return failure.problem === 'members-stop-together' ? 'updates' : promiseOfKind(experiment.kind);
+}
+
+/** `plans` are all that will run. An acceptance in the file keeps no promise. */
+export function verdictsOf(plans: readonly Plan[], ran: readonly Experiment[], baseline: Baseline): PromiseVerdict[] {
+  const cases = ran.flatMap((experiment) => experiment.failures.map((failure) => ({ experiment, failure })));
+  const waiting = plans.filter((plan) => ran.every(({ id }) => id !== idOf(plan)));
+  const isDown = cases.some((one) => promiseOf(one, baseline) === 'answers');
+  return PROMISES.map((id): PromiseVerdict => {
+    const standIns = standInsOf(id, baseline);
+    if (isDown && id !== 'answers')
+      return { id, state: 'untested', note: t`It is tried once the stack answers.`, standIns: [] };
+    const own = cases.filter((one) => promiseOf(one, baseline) === id);
+    // Any experiment can lose data.
+    const isOpen = waiting.some(({ kind }) => id === 'data' || promiseOfKind(kind) === id);
+    // A failure that is known from the start gives way to one that can be watched.
+    const first = own.find(({ experiment }) => experiment.kind !== 'start') ?? (isOpen ? undefined : own[0]);
+    if (first) {
+      const breach = breachOf(rootOf(first), id, baseline);
+      return { id, state: 'broken', note: breach.lead, standIns, breach };
+    }
+    if (isOpen) return { id, state: 'waiting', note: '', standIns };
+    const gap = whyUntested(id, plans, baseline);
+    return gap
+      ? { id, state: 'untested', note: gap, standIns: [] }
+      : { id, state: 'kept', note: scopeOf(id, ran, baseline), standIns };
+  });
+}
+
+/** Requests that fail after data is lost, such as a table or an image, are cured with that loss. */
+function rootOf({ experiment, failure }: Case): Case {
+  const isEffect = failure.is === 'requests-failing' || failure.problem === 'not-running';
+  return { experiment, failure: (isEffect && experiment.failures.find(harmsData)) || failure };
+}
+
+function breachOf(one: Case, promise: PromiseId, baseline: Baseline): Breach {
+  const { problem, service, cause, remedy: advice, place, symptom } = one.failure;
+  const { id: experiment, kind, title } = one.experiment;
+  const lead = leadOf(one, promise, baseline);
+  const rest = lead ? symptom : kind === 'start' ? '' : t`Seen in the experiment "${title}".`;
+  return { problem, service, experiment, lead: lead ?? symptom, rest, cause, advice, place };
+}
+
+/** Returns null if the failure's own symptom says it best. */
+function leadOf({ experiment, failure }: Case, promise: PromiseId, baseline: Baseline): string | null {
+  const name = baseline.places.nameOf(failure.service);
+  const { kind, subject: node } = experiment;
+  const isNodeLost = kind === 'node' || kind === 'leader';
+  if (kind === 'start') return null;
+  if (failure.is === 'data-lost' && isOfRegistry(failure, baseline))
+    return isNodeLost ? t`If ${node} fails, the registry loses your images.` : null;
+  if (failure.is === 'data-lost')
+    return isNodeLost ? t`If ${node} fails, ${name} loses its data.` : t`A new task of ${name} lacks its data.`;
+  if (failure.problem === 'update-loses-requests') return t`Visitors get errors while ${name} is updated.`;
+  if (promise === 'rollback') return t`A bad version of ${name} is not rolled back.`;
+  return isNodeLost ? t`${name} does not survive the loss of ${node}.` : null;
+}
+
+const namesOf = (subjects: readonly Pick<Subject, 'name'>[]): string => shortList(subjects.map(({ name }) => name));
+
+function standInsOf(id: PromiseId, { services }: Baseline): string[] {
+  // Where a known server keeps its data does not depend on its program.
+  return services.flatMap(({ name, live, store, behaviour }) => {
+    const { standIn, ownPage } = live[0]!.container;
+    const isImitated =
+      standIn ||
+      ownPage !== undefined ||
+      (behaviour.response ?? behaviour.status ?? behaviour.ports ?? behaviour.calls) !== undefined;
+    return isImitated && !(store && (id === 'data' || id === 'rollback')) ? name : [];
+  });
+}
+
+function whyUntested(id: PromiseId, plans: readonly Plan[], { routes, services, markers }: Baseline): string | null {
+  const programs = services.filter(({ store }) => !store);
+  if (id === 'answers' && routes.length === 0) return t`No published port answers, so no requests were sent.`;
+  if (id === 'updates' && !programs.some((one) => isReached(one.id, routes)))
+    return t`No request reaches a program that could be updated.`;
+  if (id === 'rollback' && plans.every(({ kind }) => kind !== 'broken-release'))
+    return t`A database is not rolled back, because a newer version may have changed its files.`;
+  if (id === 'data' && !services.some((one) => markers.some(({ serviceId }) => serviceId === one.id)))
+    return t`The stack has no database or volume. What a program keeps in its memory or its container ends with its task.`;
+  return null;
+}
+
+/** Says what a kept promise covers. */
+function scopeOf(id: PromiseId, ran: readonly Experiment[], baseline: Baseline): string {
+  const { routes, services, markers } = baseline;
+  switch (id) {
+    case 'answers': {
+      const answers = shortList(routes.map((route) => `${routeText(route)} (${route.status})`));
+      const unreached = namesOf(services.filter((one) => !isReached(one.id, routes)));
+      return sentences(
+        t`Every service runs, and ${answers} answers.`,
+        unreached && t`No request reached ${unreached}.`,
+      );
+    }
+    case 'survives': {
+      const losses = ran.filter(({ kind }) => kind === 'node' || kind === 'leader');
+      const time = duration(Math.max(...losses.map(({ recoverySeconds }) => recoverySeconds ?? 0)));
+      return t`Whichever node fails, every service is back within ${time}. Requests may fail until then.`;
+    }
+    case 'data': {
+      const names = namesOf(services.filter((one) => markers.some(({ serviceId }) => serviceId === one.id)));
+      const unmarked = namesOf(coverageOf(baseline).filter(({ tasks, data }) => tasks && data === false));
+      return sentences(
+        t`Every new task of ${names} finds its data. That is no backup.`,
+        unmarked && t`The data of ${unmarked} was not tested.`,
+      );
+    }
+    case 'updates': {
+      const names = namesOf(services.filter((one) => !one.store && isReached(one.id, routes)));
+      const stores = namesOf(services.filter(({ store, cluster }) => store && !cluster));
+      return sentences(
+        t`An update of ${names} loses no request.`,
+        stores && t`An update of ${stores} itself still interrupts its callers.`,
+      );
+    }
+    case 'rollback':
+      return t`Swarm takes back a version that cannot be pulled, and one that crashes at its start.`;
+  }
+}

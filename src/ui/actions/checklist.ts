@@ -1,0 +1,111 @@
+/** Keeps the checklist up to date while its row is shown, and carries out its buttons. The test runs in the worker. */
+import { t } from '@lingui/core/macro';
+import type { PromiseId, Remedy } from '../../protocol/checklist.ts';
+import type { Micros } from '../../protocol/events.ts';
+import { homePath } from '../../protocol/host-files.ts';
+import {
+  endChecklistRun,
+  noteRemedies,
+  resetChecklist,
+  setChecklistError,
+  showVerdicts,
+  useChecklist,
+} from '../state/checklist.ts';
+import { type ClusterState, eventsShown, onNewSession, useCluster } from '../state/cluster-store.ts';
+import { call, onMessage } from '../state/worker-client.ts';
+import { chooseFile, nameIn, openWorkspace, replaceText, textOf, useWorkspace } from '../state/workspace.ts';
+import { buildAndDeploy } from './project.ts';
+import { withChecklistError } from './watch-breach.ts';
+
+/** A deployment changes one service after another, so the test waits for a pause. */
+const PAUSE_MS = 200;
+const CHANGES = /^(service\.(created|updated|removed)|node\.(joined|removed|role))$/;
+
+/** Identifies the latest run, so that the answers to earlier ones are dropped. */
+let ticket = 0;
+let tested: { deployedAt: Micros | undefined; at: Micros } | null = null;
+let timer: ReturnType<typeof setTimeout> | undefined;
+
+function isOutdated(state: ClusterState): boolean {
+  const { snapshot, branch, actions, time } = state;
+  if (!tested || tested.deployedAt !== snapshot?.commands?.file?.at) return true;
+  // An experiment that is being watched changes services too.
+  const { watched } = useChecklist.getState();
+  if (watched && (watched.branch ?? branch) === branch) return false;
+  const { at } = tested;
+  const isUndone = actions.jumps > 0 && (time.newest ?? snapshot!.now) < at;
+  return isUndone || (eventsShown(state).findLast((event) => event.at <= at || CHANGES.test(event.kind))?.at ?? 0) > at;
+}
+
+/** Tests the stack now, and again after each change to it. Returns a function that stops that. */
+export function keepChecking(): () => void {
+  const check = (state: ClusterState): void => {
+    if (!state.snapshot || !isOutdated(state)) return;
+    tested = { deployedAt: state.snapshot.commands?.file?.at, at: state.snapshot.now };
+    const mine = ++ticket;
+    resetChecklist(true);
+    clearTimeout(timer);
+    timer = setTimeout(() => void run(mine), PAUSE_MS);
+  };
+  check(useCluster.getState());
+  return useCluster.subscribe(check);
+}
+
+async function run(mine: number): Promise<void> {
+  try {
+    const { checklist } = await call({ call: 'checklist', ticket: mine });
+    if (mine === ticket && checklist) showVerdicts(checklist);
+  } catch (error) {
+    if (mine === ticket) setChecklistError((error as Error).message);
+  }
+  if (mine === ticket) endChecklistRun();
+}
+
+/** Has the remedies for a broken promise tried, unless that has been done. */
+export async function findRemedies(promise: PromiseId): Promise<void> {
+  if (useChecklist.getState().remedies[promise]) return;
+  const mine = ticket;
+  noteRemedies(promise, { remedies: [] });
+  const found = await call({ call: 'promise-remedies', promise }).then(
+    (answer) => answer.found,
+    (error: Error) => ({ remedies: [], whyNone: error.message }),
+  );
+  if (mine === ticket && found) noteRemedies(promise, found);
+}
+
+const withPlainBreaks = (text: string): string => text.replace(/\r\n?/g, '\n');
+
+/** Puts the change into the editor, where Undo takes it back, and deploys it. */
+export const applyRemedy = ({ files: { before, after }, commands }: Remedy): Promise<void> =>
+  withChecklistError(async () => {
+    const { host } = useChecklist.getState().checklist!;
+    const paths = Object.keys(after).map(homePath);
+    const { folder, host: shownHost } = useWorkspace.getState();
+    if (paths[0] && (shownHost !== host || paths.some((path) => nameIn(folder, path) === null)))
+      await openWorkspace({ host, file: paths[0] });
+    const workspace = useWorkspace.getState();
+    const edits = Object.keys(after).map((file) => {
+      const name = nameIn(workspace.folder, homePath(file));
+      if (name === null || withPlainBreaks(textOf(workspace, name)) !== withPlainBreaks(before[file]!))
+        throw new Error(t`You have edited ${file} since the test. Deploy it first, or type this change yourself.`);
+      return [name, after[file]!] as const;
+    });
+    for (const [name, text] of edits) replaceText(name, text);
+    if (edits[0]) chooseFile(edits[0][0]);
+    await buildAndDeploy(commands);
+  });
+
+onMessage('checklist-progress', (message) => {
+  if (message.ticket === ticket) showVerdicts(message.checklist);
+});
+
+onMessage('remedies-progress', ({ ticket: theirs, promise, remedies }) => {
+  if (theirs === ticket) noteRemedies(promise, { remedies });
+});
+
+onNewSession(() => {
+  ticket++;
+  tested = null;
+  clearTimeout(timer);
+  resetChecklist(false);
+});

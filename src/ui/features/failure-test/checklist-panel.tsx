@@ -1,0 +1,163 @@
+/** The checklist's part of the workspace: the cause of a broken promise with its remedies, or the way to real hosts. */
+import { t } from '@lingui/core/macro';
+import { Download } from 'lucide-react';
+import { type JSX, type ReactNode, useEffect, useState } from 'react';
+import type { Breach, PromiseId, Remedy } from '../../../protocol/checklist.ts';
+import { homePath } from '../../../protocol/host-files.ts';
+import { applyRemedy, findRemedies } from '../../actions/checklist.ts';
+import { downloadProject, exportedProject, useDeployment } from '../../actions/project.ts';
+import { withChecklistError } from '../../actions/watch-breach.ts';
+import { Alert } from '../../components/alert.tsx';
+import { Button } from '../../components/button.tsx';
+import { CodeLines } from '../../components/code.tsx';
+import { CommandBlock } from '../../components/command-block.tsx';
+import { well } from '../../components/surfaces.ts';
+import { WithCode } from '../../components/with-code.tsx';
+import { shownVerdict, useChecklist } from '../../state/checklist.ts';
+import { markLines, nameIn, openWorkspace, useWorkspace } from '../../state/workspace.ts';
+import { isSettled } from './checklist-words.ts';
+import { Diff } from './remedies.tsx';
+
+export default function ChecklistPanel(): ReactNode {
+  const verdict = useChecklist(shownVerdict);
+  const isDone = useChecklist(({ checklist }) => checklist !== null && isSettled(checklist));
+  const error = useChecklist((state) => state.error);
+  if (!verdict?.breach && !isDone && !error) return null;
+  return (
+    <section
+      aria-label={t`Checklist`}
+      className={`${well} mx-3 mt-2 max-h-[55%] flex-none space-y-1.5 overflow-y-auto overscroll-contain px-3 py-2.5 text-small wrap-anywhere`}
+    >
+      <Alert message={error} className="font-medium text-danger" />
+      {verdict?.breach && <BrokenPromise key={verdict.id} promise={verdict.id} breach={verdict.breach} />}
+      {isDone && <WayOut />}
+    </section>
+  );
+}
+
+function BrokenPromise({ promise, breach }: { promise: PromiseId; breach: Breach }): JSX.Element {
+  const { cause, advice, place } = breach;
+  const isRunning = useChecklist((state) => state.isRunning);
+  const host = useChecklist(({ checklist }) => checklist?.host);
+  const { remedies = [], whyNone } = useChecklist((state) => state.remedies[promise]) ?? {};
+  const [opened, setOpened] = useState<string | null>(null);
+  const file = useWorkspace((state) =>
+    place && state.host === host ? nameIn(state.folder, homePath(place.file)) : null,
+  );
+  const line = place?.line ?? 0;
+  useEffect(() => {
+    if (!isRunning) void findRemedies(promise);
+  }, [isRunning, promise]);
+  useEffect(() => {
+    markLines('checklist', file && line ? [{ file, line }] : []);
+    return () => markLines('checklist', []);
+  }, [file, line]);
+  const remedy = remedies.find(({ label }) => label === opened);
+  const hasNone = whyNone !== undefined && remedies.length === 0;
+  return (
+    <>
+      <div className="flex items-start justify-between gap-2">
+        <h3 className="text-body leading-6 font-bold">
+          <WithCode text={cause} />
+        </h3>
+        {place && (
+          <Button
+            size="small"
+            variant="quiet"
+            tooltip={t`Show in the file`}
+            onClick={() => void withChecklistError(() => openWorkspace({ host, file: homePath(place.file), line }))}
+            className="-mr-1.5"
+          >
+            {t`Line ${line}`}
+          </Button>
+        )}
+      </div>
+      {remedies.map(({ label, summary }) => (
+        <p key={label} className="flex items-center gap-2 text-t2">
+          <Button
+            size="small"
+            aria-pressed={label === opened}
+            onClick={() => setOpened(label === opened ? null : label)}
+            className="h-7"
+          >
+            {label}
+          </Button>
+          <span>
+            <WithCode text={summary} />
+          </span>
+        </p>
+      ))}
+      {whyNone === undefined && !remedy && (
+        <p role="status" className="leading-7 text-t2">{t`Trying remedies on copies of the files…`}</p>
+      )}
+      {remedy && <RemedyDetails remedy={remedy} />}
+      {hasNone && advice && (
+        <p>
+          <b>{t`Advice, not tried`}:</b> <WithCode text={advice} />
+        </p>
+      )}
+      {hasNone && whyNone && (
+        <p className="text-t2">
+          <WithCode text={whyNone} />
+        </p>
+      )}
+    </>
+  );
+}
+
+function RemedyDetails({ remedy }: { remedy: Remedy }): JSX.Element {
+  const { words, price, changes, commands } = remedy;
+  const isDeploying = useDeployment((state) => state.isRunning);
+  return (
+    <>
+      <p>
+        <WithCode text={words} />
+      </p>
+      <p>
+        <b>{t`Price:`}</b> <WithCode text={price.join(' ')} />
+      </p>
+      {commands.length > 0 && <Commands lines={commands} />}
+      {changes.map((change) => (
+        <Diff key={change.file} {...change} />
+      ))}
+      <div className="sticky -bottom-2.5 -mb-2.5 flex items-center justify-between gap-2 bg-well py-2 text-t2">
+        {t`Tried on a copy. Type it, or:`}
+        <Button variant="inviting" aria-disabled={isDeploying} onClick={() => isDeploying || void applyRemedy(remedy)}>
+          {t`Apply and deploy`}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+function Commands({ lines }: { lines: readonly string[] }): JSX.Element {
+  return (
+    <CommandBlock>
+      <CodeLines className="font-mono text-small whitespace-pre-wrap">{lines.join('\n')}</CodeLines>
+    </CommandBlock>
+  );
+}
+
+function WayOut(): JSX.Element {
+  const [commands, setCommands] = useState<readonly string[] | null>(null);
+  const toggle = async (): Promise<void> => setCommands(commands ? null : (await exportedProject()).commands);
+  return (
+    <>
+      <h3 className="text-body leading-6 font-bold">{t`Take it to real hosts.`}</h3>
+      <div className="flex flex-wrap gap-2">
+        <Button size="small" icon={Download} onClick={() => void downloadProject()} className="h-7">
+          {t`Download project`}
+        </Button>
+        <Button
+          size="small"
+          aria-pressed={commands !== null}
+          onClick={() => void withChecklistError(toggle)}
+          className="h-7"
+        >
+          {t`Commands for real hosts`}
+        </Button>
+      </div>
+      {commands && <Commands lines={commands} />}
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+/** The names of the five promises, and what the caption says about them. */
+import { t } from '@lingui/core/macro';
+import { shortList } from '../../../diagnosis/words/wording.ts';
+import type { Checklist, PromiseId, PromiseVerdict } from '../../../protocol/checklist.ts';
+import { type Announcement, type ChecklistState, shownVerdict } from '../../state/checklist.ts';
+
+export const promiseName = (id: PromiseId): string =>
+  ({
+    answers: t({ message: 'Answers', context: 'promise' }),
+    survives: t`Survives each node`,
+    data: t`Keeps its data`,
+    updates: t`Updates without errors`,
+    rollback: t({ message: 'Rolls back', context: 'promise' }),
+  })[id];
+
+export const stateName = (state: PromiseVerdict['state']): string =>
+  ({
+    waiting: t`being tested`,
+    kept: t({ message: 'kept', context: 'promise' }),
+    broken: t({ message: 'broken', context: 'promise' }),
+    untested: t`not tested`,
+  })[state];
+
+/** Returns the sentence for a kept promise that rests on stand-ins, or an empty text. */
+export function standInCaveat(verdicts: readonly PromiseVerdict[]): string {
+  const names = shortList([...new Set(verdicts.flatMap(({ state, standIns }) => (state === 'kept' ? standIns : [])))]);
+  return names && t`This rests on a stand-in for ${names}: the real program did not run.`;
+}
+
+export const isSettled = ({ verdicts }: Checklist): boolean =>
+  verdicts.every(({ state }) => state === 'kept' || state === 'untested');
+
+/** Returns null while there is nothing to say yet. */
+export function announcementOf(state: ChecklistState): Omit<Announcement, 'at'> | null {
+  const verdict = shownVerdict(state);
+  if (verdict?.breach) {
+    const { lead: headline, rest: lead, experiment } = verdict.breach;
+    return { headline, lead, experiment: experiment.startsWith('start:') ? null : experiment };
+  }
+  if (verdict) {
+    const headline = `${promiseName(verdict.id)}: ${stateName(verdict.state)}.`;
+    return { headline, lead: `${verdict.note} ${standInCaveat([verdict])}`.trim(), experiment: null };
+  }
+  if (!state.checklist || !isSettled(state.checklist)) return null;
+  const { stack, verdicts } = state.checklist;
+  const untested = verdicts.filter((one) => one.state === 'untested');
+  const kept = verdicts.length - untested.length;
+  const names = untested.map(({ id }) => promiseName(id)).join(', ');
+  const caveats = `${names && t`Nothing to test: ${names}.`} ${standInCaveat(verdicts)}`.trim();
+  return {
+    headline: names
+      ? t`${stack} keeps ${kept} of five promises, and breaks none.`
+      : t`${stack} keeps all five promises.`,
+    lead: caveats || t`Kill a node to see it, or take the project to real hosts.`,
+    experiment: null,
+  };
+}

@@ -1,0 +1,57 @@
+/** Stores the checklist: the five promises of the stack that was deployed last. `actions/checklist.ts` fills it in. */
+import { create } from 'zustand';
+import {
+  type Checklist,
+  goalOf,
+  type PromiseId,
+  type PromiseVerdict,
+  type Remedies,
+} from '../../protocol/checklist.ts';
+import type { Micros } from '../../protocol/events.ts';
+
+/** What the caption says about the checklist. */
+export interface Announcement {
+  headline: string;
+  lead: string;
+  /** The virtual time at which it became news. */
+  at: Micros;
+  /** The experiment that Watch it plays. */
+  experiment: string | null;
+}
+
+export interface ChecklistState {
+  /** Null until the first experiment has ended. */
+  checklist: Checklist | null;
+  isRunning: boolean;
+  /** Why the test, or the last action, failed. May be empty. */
+  error: string;
+  /** The promise that the user has picked in place of the goal. */
+  chosen: PromiseId | null;
+  /** `whyNone` is absent while more are being tried. */
+  remedies: Partial<Record<PromiseId, Pick<Remedies, 'remedies'> & Partial<Remedies>>>;
+  /** Null unless the row is shown. */
+  announcement: Announcement | null;
+  /** The branch that plays an experiment, which is null while it is prepared, and the one to return to. */
+  watched: { branch: number | null; from: number } | null;
+}
+
+const EMPTY = { checklist: null, error: '', chosen: null, remedies: {}, announcement: null, watched: null };
+
+export const useChecklist = create<ChecklistState>()(() => ({ ...EMPTY, isRunning: false }));
+const set = useChecklist.setState;
+
+/** Returns the promise that the caption and the remedies are about. */
+export const shownVerdict = ({ checklist, chosen }: ChecklistState): PromiseVerdict | undefined =>
+  checklist?.verdicts.find(({ id }) => id === chosen) ?? (checklist ? goalOf(checklist) : undefined);
+
+export const resetChecklist = (isRunning: boolean): void => set({ ...EMPTY, isRunning });
+export const showVerdicts = (checklist: Checklist): void => set({ checklist });
+export const endChecklistRun = (): void => set({ isRunning: false });
+export const setChecklistError = (error: string): void => set({ error });
+export const choosePromise = (chosen: PromiseId): void => set({ chosen, error: '' });
+export const announce = (announcement: Announcement | null): void => set({ announcement });
+export const noteWatchedBreach = (watched: ChecklistState['watched']): void => set({ watched });
+
+export function noteRemedies(promise: PromiseId, found: ChecklistState['remedies'][PromiseId]): void {
+  set(({ remedies }) => ({ remedies: { ...remedies, [promise]: found } }));
+}
