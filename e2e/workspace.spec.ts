@@ -95,4 +95,10 @@ test('errors stand at their line, and services and tasks lead to each other @lon
   await expect(page.locator('[data-spotlight]')).toHaveAttribute('data-spotlight', new RegExp(`task:${cache.id}`));
   await tab(page, 'Dockerfile').click();
   await expect(page.locator('[data-spotlight]')).toHaveCount(0);
+  await page
+    .locator(`#stage [data-ref="task:${cache.id}"]`)
+    .first()
+    .click({ position: { x: 8, y: 8 } });
+  await button(page, 'Show its lines').click();
+  await expect(page.locator('.cm-shaded')).toHaveText(['cache:', 'image: redis:7']);
 });

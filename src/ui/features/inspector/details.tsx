@@ -9,6 +9,7 @@ import { Button } from '../../components/button.tsx';
 import { type DetailRow, detailRowsOf } from './detail-rows.ts';
 import { ImageNote } from './image-note.tsx';
 import { ObjectLink } from './object-link.tsx';
+import { SourceButton } from './source-button.tsx';
 
 export function Details({
   snapshot,
@@ -19,6 +20,7 @@ export function Details({
   return (
     <>
       <Rows rows={main} />
+      <SourceButton snapshot={snapshot} inspected={inspected} />
       <ImageNote snapshot={snapshot} inspected={inspected} />
       {children}
       {more.length > 0 && (
