@@ -27,6 +27,8 @@ export const editorTheme = EditorView.theme({
   '[data-theme="light"] &': hues('#0a5566', '#6b21a8', '#0b5733', '#854000'),
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--mono)', fontVariantLigatures: 'none', lineHeight: '20px' },
+  '[data-projected] & .cm-scroller': { lineHeight: '17px' },
+  '[data-projected] & .cm-content': { padding: '2px 0' },
   '.cm-content': { caretColor: 'var(--t1)', padding: '8px 0' },
   '.cm-line': { padding: '0 12px 0 2px' },
   '.cm-cursor, .cm-dropCursor': { borderLeftColor: 'var(--t1)', borderLeftWidth: '2px' },

@@ -54,7 +54,10 @@ export function FileTabs({ children }: { children: ReactNode }): JSX.Element {
   };
   return (
     <>
-      <div ref={row} className="flex h-11 flex-none items-center gap-0.5 border-b border-line pr-1.5 pl-2 phone:h-12">
+      <div
+        ref={row}
+        className="flex h-11 flex-none items-center gap-0.5 border-b border-line pr-1.5 pl-2 in-data-projected:h-7 phone:h-12"
+      >
         {file !== null && (
           <TabList
             name={t`Files`}

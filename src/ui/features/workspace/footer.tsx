@@ -4,7 +4,7 @@ import { Button } from '../../components/button.tsx';
 
 export function Footer({ status, children }: { status: ReactNode; children: ReactNode }): JSX.Element {
   return (
-    <div className="flex flex-none flex-wrap items-center justify-end gap-x-1.5 gap-y-1 px-3 py-2.5 in-data-dock-tab:py-1">
+    <div className="flex flex-none flex-wrap items-center justify-end gap-x-1.5 gap-y-1 px-3 py-2.5 in-data-projected:py-0.5">
       <p role="status" className="min-w-24 flex-1 text-small/4 wrap-anywhere text-t3">
         {status}
       </p>
