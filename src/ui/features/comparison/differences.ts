@@ -4,15 +4,15 @@
  */
 
 import { plural, t } from '@lingui/core/macro';
-import { assess } from '../../../diagnosis/assessment/assess.ts';
+import { assess, assessTasks } from '../../../diagnosis/assessment/assess.ts';
 import { hasNoRunningManager } from '../../../diagnosis/assessment/quorum.ts';
-import { hasLeft, stopCause } from '../../../diagnosis/facts/actual-state.ts';
+import { hasLeft } from '../../../diagnosis/facts/actual-state.ts';
 import { dropReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { LoadFailure, LoadView } from '../../../protocol/network-view.ts';
 import type { MachineView, RaftView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
+import { nodeOfMachine } from '../../state/rows.ts';
 import { serviceStatusIn } from '../../state/service-status.ts';
 import { networkDifferences } from './network-differences.ts';
 import { pairByName } from './pair-by-name.ts';
@@ -172,19 +172,11 @@ const serviceRef = (service: ServiceView | undefined): ObjectRef | null => (serv
 
 const runningText = (service: ServiceView, side: Snapshot): string => serviceStatusIn(side, service).summary;
 
-/** Returns true if the task has stopped, but the managers do not know yet and list it as running. */
-const isStaleRunning = (task: TaskView, side: Snapshot): boolean =>
-  task.state === 'running' && stopCause(task, machineNamed(side, task.machine)) !== null;
-
 /** Counts the running tasks that have the service's current image. */
 function updatedTasksText(service: ServiceView, side: Snapshot): string {
+  const verdicts = assessTasks(side);
   const done = side.tasks.filter(
-    (task) =>
-      task.serviceId === service.id &&
-      task.image === service.image &&
-      task.state === 'running' &&
-      task.desiredState === 'running' &&
-      !isStaleRunning(task, side),
+    ({ id, serviceId, image }) => serviceId === service.id && image === service.image && verdicts.get(id)?.isConfirmed,
   );
   const [updated, desired] = [done.length, service.desired];
   return t`${updated} of ${desired}`;
@@ -247,7 +239,9 @@ function newestTaskPerSlot({ tasks }: Snapshot): TaskView[] {
 }
 
 function taskText(task: TaskView, side: Snapshot): string {
-  const state = isStaleRunning(task, side) ? t`stopped` : task.state;
+  // The managers may still list it as running.
+  const hasStopped = task.state === 'running' && !assessTasks(side).get(task.id)?.live;
+  const state = hasStopped ? t`stopped` : task.state;
   const node = task.machine;
   return node && task.slot > 0 ? t`${state} on ${node}` : state;
 }
