@@ -1,5 +1,5 @@
 // @module-tag medium
-// Repeats six experiments of a real swarm. docs/real-docker.md has their method.
+// Repeats six experiments of a real swarm. conformance/README.md has their method.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

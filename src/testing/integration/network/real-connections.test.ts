@@ -1,5 +1,5 @@
 // @module-tag slow
-// Repeats experiments of Docker 28.5.2 with nginx 1.22.1. docs/real-docker.md has their method.
+// Repeats experiments of Docker 28.5.2 with nginx 1.22.1. conformance/README.md has their method.
 import { describe, expect, it } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';
 

@@ -1,5 +1,5 @@
 // @module-tag slow
-// The Browser tab and the buttons that follow a request, against a real session. docs/real-docker.md has the measurements.
+// The Browser tab and the buttons that follow a request, against a real session. conformance/README.md has the measurements.
 import { beforeEach, describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { routesAt } from '../../../diagnosis/requests/proxy-routes.ts';
