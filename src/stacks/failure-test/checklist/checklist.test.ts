@@ -18,7 +18,7 @@ test('the starter breaks three promises, and its remedies lead to all five', SLO
   expect(first.verdicts.flatMap(({ standIns }) => standIns)).toEqual([]);
   expect(goalOf(first).breach).toMatchObject({
     lead: expect.stringMatching(/^If node\d fails, db loses its data/),
-    place: { file: 'notes/stack.yml', line: 15 },
+    place: { file: 'notes/stack.yml', line: 16 },
   });
   const [shared, pinned] = (await stack.remedies(first)).remedies;
   expect(shared.summary).toMatch(/^back in \d+\ss; does not survive that server/);

@@ -1,14 +1,15 @@
 /** Runs the failure test for the checklist, which judges the stack that was deployed last by five promises. */
 import { t } from '@lingui/core/macro';
 import { CallError } from '../../../protocol/call-error.ts';
-import type { Checklist, PromiseId, Remedies, Remedy } from '../../../protocol/checklist.ts';
+import { type Checklist, PROMISES, type PromiseId, type Remedies, type Remedy } from '../../../protocol/checklist.ts';
 import type { Experiment } from '../../../protocol/failure-test.ts';
 import { plansFor } from '../experiments/table.ts';
 import { beginTest } from '../failure-test.ts';
+import type { Plan } from '../plan.ts';
 import { idOf, runExperiments, type Script } from '../run-experiments.ts';
 import type { TestOrder } from '../test-order.ts';
 import { remediesFor } from './promise-remedies.ts';
-import { verdictsOf } from './verdicts.ts';
+import { promiseOfKind, verdictsOf } from './verdicts.ts';
 
 export { unlessCancelled } from '../../../sandbox/copy/run-copies.ts';
 
@@ -21,7 +22,9 @@ export interface JudgedStack {
 export async function judgeStack(order: TestOrder, onChecklist: (checklist: Checklist) => void): Promise<JudgedStack> {
   const baseline = await beginTest(order, true);
   const { stack, host } = baseline.source!;
-  const plans = plansFor(baseline);
+  // The promises are judged in their order, so that the goal is known early.
+  const rank = ({ kind }: Plan): number => PROMISES.indexOf(promiseOfKind(kind));
+  const plans = plansFor(baseline).sort((a, b) => rank(a) - rank(b));
   const checklistOf = (ran: readonly Experiment[]): Checklist => ({
     stack,
     host,

@@ -16,7 +16,7 @@ interface Case {
   failure: Failure;
 }
 
-const promiseOfKind = (kind: ExperimentKind): PromiseId =>
+export const promiseOfKind = (kind: ExperimentKind): PromiseId =>
   kind === 'start' ? 'answers' : kind === 'update' ? 'updates' : kind === 'broken-release' ? 'rollback' : 'survives';
 
 const harmsData = ({ is }: Failure): boolean => is === 'data-lost' || is === 'two-writers';
