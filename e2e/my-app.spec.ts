@@ -20,7 +20,7 @@ async function expectAnswer(swarm: SwarmPage, text: string): Promise<void> {
 }
 
 test('the starter is found, deployed, changed, made to survive and downloaded @medium', async ({ swarm, page }) => {
-  test.slow();
+  test.setTimeout(600_000);
   await swarm.open();
   await button(swarm, 'Learn').click();
   await button(swarm, 'Run my own app').click();
@@ -34,10 +34,19 @@ test('the starter is found, deployed, changed, made to survive and downloaded @m
   await button(swarm, 'Build and deploy').click();
   await expectAnswer(swarm, 'My notes for today');
 
+  for (const remedy of ['Store it on NFS', 'Add a health check', 'Roll back on failure']) {
+    await button(swarm, remedy).click(PATIENCE);
+    const before = (await swarm.snapshot()).commands!.file!.at;
+    await button(swarm, 'Apply and deploy').click();
+    await swarm.advanceUntil('the deployment', ({ commands }) => commands!.file!.at !== before, 300);
+  }
+  await expect(swarm.caption).toContainText('notes keeps all five promises', PATIENCE);
+
   const download = page.waitForEvent('download');
-  await button(swarm, 'Download project').click();
+  await button(swarm, 'Download project').first().click();
   const files = unzipSync(readFileSync(await (await download).path()));
   expect(strFromU8(files['notes/app.js']!)).toContain('My notes for today');
+  expect(strFromU8(files['notes/stack.yml']!)).toContain('failure_action: rollback');
   expect(strFromU8(files['notes/DEPLOY.md']!)).toContain('docker stack deploy -c stack.yml notes');
 });
 

@@ -1,9 +1,9 @@
 /** Answers the calls behind Build and deploy and Download project. */
 import { credentialsFor } from '../../cli/docker/registry/credentials.ts';
 import { FILE_SERVER } from '../../content/scenarios/my-app.ts';
+import type { DeployedFile } from '../../protocol/command-report.ts';
 import { isWithin } from '../../protocol/host-files.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
-import type { FileSystem } from '../../shell/process.ts';
 import { HOME } from '../../shell/shell.ts';
 import { exportProject } from '../../stacks/import/deploy/export-project.ts';
 import type { Folder, StackSource } from '../../stacks/import/deploy/folder-stack.ts';
@@ -26,7 +26,7 @@ async function read(session: SessionContext, { host, folder: path, file }: Place
   const { cwd = HOME, env = new Map<string, string>() } = terminal.shell ?? {};
   const imported = start.imported && path === HOME ? [importedSource(start)] : [];
   const last = snapshot.commands?.file;
-  const deployed = last?.host === host ? deployedFrom(disk, path, last.stack, last.paths) : [];
+  const deployed = last?.host === host ? deployedFrom(path, last) : [];
   const folder: Folder = {
     path,
     files: new Map(Object.entries(listFolder(disk, path, null, Infinity).files)),
@@ -37,14 +37,11 @@ async function read(session: SessionContext, { host, folder: path, file }: Place
   return { folder, start, snapshot, cwd, client: { env, host: { files: disk } }, isImported: imported.length > 0 };
 }
 
-/** A deployment's paths are as they were typed: in this folder, in the home folder, or in one named after the stack. */
-function deployedFrom(disk: FileSystem, folder: string, name: string, paths: readonly string[]): StackSource[] {
-  const bases = [resolvePath(HOME, name), folder, HOME];
-  const found = paths.map((path) =>
-    bases.map((base) => resolvePath(base, path)).find((one) => disk.read(one) !== null),
-  );
-  const stackFiles = found.flatMap((path) => (path && isWithin(path, folder) ? path.slice(folder.length + 1) : []));
-  return stackFiles.length === paths.length ? [{ name, stackFiles }] : [];
+/** Returns nothing if the deployment has read a file outside the folder. */
+function deployedFrom(folder: string, { stack, paths, directory = HOME }: DeployedFile): StackSource[] {
+  const found = paths.map((path) => resolvePath(directory, path));
+  if (!found.every((path) => isWithin(path, folder))) return [];
+  return [{ name: stack, stackFiles: found.map((path) => path.slice(folder.length + 1)) }];
 }
 
 export const plan: Handler<'plan-project'> = async (session, place) => {
