@@ -57,7 +57,7 @@ function BrokenPromise({ promise, breach }: { promise: PromiseId; breach: Breach
   return (
     <>
       <div className="flex items-start justify-between gap-2">
-        <h3 className="text-body leading-6 font-bold">
+        <h3 className="py-0.5 text-body leading-5 font-bold">
           <WithCode text={cause} />
         </h3>
         {place && (
@@ -143,7 +143,7 @@ function WayOut(): JSX.Element {
   const toggle = async (): Promise<void> => setCommands(commands ? null : (await exportedProject()).commands);
   return (
     <>
-      <h3 className="text-body leading-6 font-bold">{t`Take it to real hosts.`}</h3>
+      <h3 className="py-0.5 text-body leading-5 font-bold">{t`Take it to real hosts.`}</h3>
       <div className="flex flex-wrap gap-2">
         <Button size="small" icon={Download} onClick={() => void downloadProject()} className="h-7">
           {t`Download project`}

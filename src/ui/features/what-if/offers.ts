@@ -5,6 +5,7 @@ import { spanText } from '../../../diagnosis/words/span-text.ts';
 import { majorityOf } from '../../../protocol/reachability.ts';
 import { commandToSet, durationValue, SETTINGS, type Setting } from '../../../protocol/settings.ts';
 import { type Circumstances, MAX_MANAGERS, type ServiceSettings } from '../../../protocol/what-if.ts';
+import { exportCommand } from '../../../stacks/recreate/export-command.ts';
 
 export interface Choice {
   value: string;
@@ -345,15 +346,11 @@ function serviceOffers(service: ServiceSettings, { run, nodes, targets }: Circum
 
 function sharingLines({ name, volumes }: ServiceSettings, server: Circumstances['nodes'][number]): string[] {
   const folders = volumes.map(({ source }) => `/srv/${source}`);
-  const exports = folders.map((folder) => `echo "${folder} *(rw,no_root_squash)" | sudo tee -a /etc/exports`);
   const mounts = volumes.map(
     ({ source, target }) =>
       `--mount-add src=${source}-nfs,dst=${target},volume-opt=type=nfs,volume-opt=device=:/srv/${source},volume-opt=o=addr=${server.address}`,
   );
-  return [
-    `docker-machine ssh ${server.name} '${[`sudo mkdir -p ${folders.join(' ')}`, ...exports, 'sudo exportfs -ra'].join(' && ')}'`,
-    `docker service update ${mounts.join(' ')} ${name}`,
-  ];
+  return [exportCommand(server.name, folders), `docker service update ${mounts.join(' ')} ${name}`];
 }
 
 /** Any other setting that the engine has reported is offered under the name of its option. */
