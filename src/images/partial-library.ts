@@ -3,6 +3,7 @@
  * partial because it has only the programs that `program-registry.ts` has loaded so far.
  */
 
+import { behaviourOf } from '../docker/behaviour/labels.ts';
 import type { ImageLibrary } from '../engine/runtime/image-library.ts';
 import type { Program } from '../engine/runtime/program.ts';
 import { memoryDemandOf, memoryHog } from './busybox/memory-hog.ts';
@@ -21,9 +22,9 @@ import { exampleRequests } from './examples/example-requests.ts';
 import { visitsOf } from './examples/visits.ts';
 import { excusesCheck } from './excused-checks.ts';
 import { inferWiring } from './inference/infer-wiring.ts';
-import { heldBy, ownPageOf, recordsOf, runsOwnCode, runsServer, runsStandIn } from './launch.ts';
+import { heldBy, MAIN_SHELL, ownPageOf, recordsOf, runsOwnCode, runsServer, runsStandIn } from './launch.ts';
 import { loadedBuilder, programNamed, unreplicatedData } from './program-registry.ts';
-import { programFor } from './programs.ts';
+import { programFor, startsNodePrompt } from './programs.ts';
 import { definedFailures, definesFailures } from './servers/defined-failures.ts';
 import { dataIn, isDataFile, recordsIn } from './servers/stored-data.ts';
 
@@ -44,7 +45,12 @@ export const imageLibrary: ImageLibrary = {
     const usual = programFor(image, config.entrypoint, config.command, config.mounts, (word) =>
       findProgram(place, word),
     );
-    const main = withDefinedBehaviour(usual, config, image);
+    const isPrompt =
+      startsNodePrompt(image, usual.argv) &&
+      !place.earlier.includes('standInCode') &&
+      !behaviourOf(config.labels).stand_in;
+    const chosen = isPrompt ? { program: programNamed(MAIN_SHELL), argv: ['sh'] } : usual;
+    const main = withDefinedBehaviour(chosen, config, image);
     return memoryDemandOf(main.argv) ? { ...main, program: memoryHog as Program } : main;
   },
   companion: ({ labels }) => (definesFailures(labels) ? (definedFailures as Program) : null),

@@ -120,6 +120,12 @@ export function programFor(
   return { program: (server ?? mainShell()) as Program, argv };
 }
 
+/** Returns true if an image that was built from `node` starts only its prompt, as it does without a `CMD` of its own. */
+export function startsNodePrompt(image: Image, [first, ...options]: readonly string[]): boolean {
+  const isNode = image.history !== undefined && originOf(image).repository === 'node' && first === 'node';
+  return isNode && options.every((option) => PROMPT_OPTIONS.test(option));
+}
+
 /** Simplified: a shell takes the place of an interpreter's prompt. An option that prints something, such as `-v`, gets a note. */
 function inPlaceOfInterpreter(argv: readonly string[]): string[] {
   if (argv.slice(1).every((option) => PROMPT_OPTIONS.test(option))) return ['sh'];

@@ -10,7 +10,7 @@ import { baseName, isOneShot } from './catalogue/image-tools.ts';
 import { PACKAGES } from './node/bridge.ts';
 import { whyStandIn } from './node/plan.ts';
 import { isExecutable, programNamed } from './program-registry.ts';
-import { launches, programFor } from './programs.ts';
+import { launches, programFor, startsNodePrompt } from './programs.ts';
 import { exposedByUser } from './servers/own-ports.ts';
 import { OWN_PAGE } from './servers/stand-in.ts';
 
@@ -25,6 +25,8 @@ const ENDS_SCRIPT = /^(done|esac|exit|fi|wait|[)}])$/;
 export function standInNote(context: BuiltImage): string | null {
   const { image } = context;
   const argv = definesApplication(behaviourOf(image.labels ?? {})) ? null : unmodelledCommand(context);
+  if (argv && startsNodePrompt(image, argv))
+    return 'swarmscope: this image has no CMD that names a file. So it starts the prompt of Node.js, which ends at once without input.\n';
   const reason = argv && whyStandIn(context, argv);
   if (!reason || programNamed(OWN_PAGE).accepts!(context, argv)) return null;
   const exposed = exposedByUser(image);
@@ -37,7 +39,7 @@ export function standInNote(context: BuiltImage): string | null {
 function reasonText(reason: StandInReason, argv: readonly string[]): string {
   switch (reason.is) {
     case 'language':
-      return `"${argv.join(' ')}" is not simulated. Only JavaScript on Node.js, shell scripts and simple PHP or Flask pages run here`;
+      return `"${argv.join(' ')}" is not simulated. Only programs for Node.js, shell scripts and simple PHP or Flask pages run here`;
     case 'package':
       return `the package ${reason.name} is not simulated. These are: ${PACKAGES.join(', ')}`;
     case 'command':

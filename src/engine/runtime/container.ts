@@ -316,6 +316,8 @@ export interface ImageStep {
   readonly createdAt: Micros;
   /** True for a `RUN` that has left no other files and programs than a real one would. */
   readonly isExact?: true;
+  /** True for a `RUN` that has run the user's code, and assumed nothing but the downloads of packages. */
+  readonly hasRunCode?: true;
 }
 
 export interface Volume {

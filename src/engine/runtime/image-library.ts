@@ -5,6 +5,7 @@
  */
 
 import type { Visit } from '../../docker/behaviour/visits.ts';
+import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { ProxyRoute, Upstream } from '../../protocol/proxy-route.ts';
 import type { HeldData, VolumeContents } from '../../protocol/snapshot.ts';
@@ -43,6 +44,7 @@ export interface StepOutcome {
   readonly assumed: readonly string[];
   /** True if it has left no other files and programs than a real step would. */
   readonly isExact: boolean;
+  readonly hasRunCode?: boolean;
 }
 
 export interface ImageLibrary {
@@ -60,7 +62,7 @@ export interface ImageLibrary {
   /** Returns file contents by path. Files copied in by a build are in the image's own `files` instead. */
   filesOf(config: Pick<ContainerConfig, 'image' | 'hostname'>, image: Image | null): Readonly<Record<string, string>>;
   /** Returns true if the image is known to have no user or group of this name. */
-  lacksAccount(image: Image, name: string): boolean;
+  lacksAccount(image: Image, name: string, earlier: EarlierRules): boolean;
   /**
    * Returns the data folder of a server that nothing tells to replicate. Returns null for any other service, and if the
    * folder is in doubt. `configText` reads a config by its ID.

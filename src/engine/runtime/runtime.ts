@@ -312,7 +312,7 @@ export class Runtime {
     if (!image) return this.host.operationDone(token, failed('not-found', `No such image: ${container.config.image}`));
     const problem =
       this.mounts.prepare(container, () => this.imageTree(container)) ??
-      validateStart(this.library, container.config, image);
+      validateStart(this.library, container.config, image, this.earlier);
     if (problem !== null) return this.failToRun(container, problem, 128, token);
     const { program, argv, refusal } = this.mainProcessOf(container, image);
     if (refusal) return this.failToRun(container, refusal.text, refusal.status, token);
@@ -569,7 +569,7 @@ export class Runtime {
       this.host.operationDone(token, { ok: true, value: status });
     };
     const { user = '', workingDir } = starting.options;
-    const userProblem = image && validateUser(this.library, image, user);
+    const userProblem = image && validateUser(this.library, image, this.earlier, user);
     if (userProblem) return refuse(userProblem, 126);
     // Docker has created the container's own working directory.
     const isChecked =

@@ -5,6 +5,7 @@
  */
 
 import { validateBehaviourLabels } from '../../docker/behaviour/labels.ts';
+import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import type { Provisions } from '../../protocol/start.ts';
 import { type ContainerConfig, carriedList, type Image } from './container.ts';
 import type { ContainerFiles } from './container-files.ts';
@@ -55,9 +56,14 @@ export function validateCreate(
 }
 
 /** Returns an error if the container's process cannot be set up, or null. */
-export function validateStart(library: ImageLibrary, config: ContainerConfig, image: Image): string | null {
+export function validateStart(
+  library: ImageLibrary,
+  config: ContainerConfig,
+  image: Image,
+  earlier: EarlierRules,
+): string | null {
   return (
-    validateUser(library, image, config.user, carriedList(config, 'GroupAdd')) ??
+    validateUser(library, image, earlier, config.user, carriedList(config, 'GroupAdd')) ??
     validateLogger(config) ??
     validateSysctls(config) ??
     validateHostname(config)

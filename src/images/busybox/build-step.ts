@@ -12,12 +12,14 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { BuildKnowledge } from '../catalogue/build-knowledge.ts';
 import { refusalOf } from '../catalogue/find-program.ts';
 import { baseName } from '../catalogue/image-tools.ts';
+import { mayExist } from '../node/missing-files.ts';
 import { exitCodeOf, npmFailure } from '../node/npm-failures.ts';
 import { installationOf, installPackages } from '../node/packages.ts';
+import { runInBuild } from '../node/run-in-build.ts';
 import { derived } from '../servers/derived-context.ts';
 import { notingPermissions } from '../servers/permission-note.ts';
 import { tryStep } from './script-runner.ts';
-import { initialState, type ScriptState } from './script-state.ts';
+import { initialState, type ScriptState, write } from './script-state.ts';
 import { BUILTINS, isBuiltin } from './shell-builtins.ts';
 import { childContext, type Frame, isDash, topFrame, variableOf } from './shell-state.ts';
 import type { Instruction } from './shell-syntax.ts';
@@ -30,6 +32,9 @@ const INQUIRES =
   /^((arch|chown|command|date|df|env|envsubst|hostname|id|ifconfig|ip|kill|mount|printenv|ps|readlink|realpath|route|timeout|top|type|uname|which|whoami)( |$)|set$|(test|\[\[?) (.* )?-[hLwx] )/;
 /** Commands that are not simulated, but add no program and no file outside the system's directories. */
 const ONLY_REFRESHES = /^(apk|apt|apt-get)( -\S+)* (update|clean)( -\S+)*$/;
+
+const NEVER_ENDS =
+  'swarmscope: this step never ends, so a real build would hang here. Start a server with CMD, not with RUN.\n';
 
 /** The effects of one instruction. */
 interface Effects {
@@ -61,7 +66,7 @@ export function runBuildStep(
   const knowledge = new BuildKnowledge(context.image);
   if (hasMounts) knowledge.forget([]);
   const lack = knowledge.lackOf(context, argv[0] ?? '');
-  if (!lack) return new BuildStep(context, argv, knowledge).run();
+  if (!lack) return new BuildStep(context, argv, knowledge, hasMounts).run();
   return { status: 1, refusal: refusalOf(argv[0] ?? '', lack).text, output: [], assumed: [], isExact: false };
 }
 
@@ -77,8 +82,11 @@ class BuildStep {
   private status: number | null = null;
   /** True once a guess may have steered the script. */
   private isUnsure = false;
+  private hasRunCode = false;
+  private readonly hasMounts: boolean;
 
-  constructor(outer: ProgramContext, argv: readonly string[], knowledge: BuildKnowledge) {
+  constructor(outer: ProgramContext, argv: readonly string[], knowledge: BuildKnowledge, hasMounts: boolean) {
+    this.hasMounts = hasMounts;
     this.knowledge = knowledge;
     this.context = this.observed(outer, argv);
     this.state = initialState(this.context, argv);
@@ -94,7 +102,8 @@ class BuildStep {
     }
     const { output, isUnsure } = this;
     const status = isUnsure ? 0 : (this.status ?? 0);
-    return { status, output, assumed: [...this.assumed], isExact: !this.knowledge.hasForgotten };
+    const hasRunCode = this.hasRunCode && this.assumed.size === 0;
+    return { status, output, assumed: [...this.assumed], isExact: !this.knowledge.hasForgotten, hasRunCode };
   }
 
   /** Runs one instruction. Returns false if the script has ended, or waits for something that never comes. */
@@ -152,12 +161,12 @@ class BuildStep {
     const steps = (outer.image?.history ?? []).map(({ createdBy }) => createdBy);
     const commands = [argv.join(' '), ...steps.filter((step) => !step.includes('#(nop)'))];
     const knows = (path: string): boolean => knowledge.knowsFile(outer.files.realPath(path));
-    const write: ProgramContext['write'] = (stream, text) => {
+    const record: ProgramContext['write'] = (stream, text) => {
       if (stream === 'stderr' && text.startsWith('swarmscope: ')) this.effects.isSkipped = true;
       else
         this.effects.output.push({ stream, text: text.replace(/^sh: /, stream === 'stderr' ? this.shellName : '$&') });
     };
-    const writing = derived(outer, { write, log: (stream, line) => write(stream, `${line}\n`) });
+    const writing = derived(outer, { write: record, log: (stream, line) => record(stream, `${line}\n`) });
     return derived(writing, {
       files: notingPermissions(writing, {}).onAccess((path, isChange) => {
         if (isChange) this.effects.hasChangedFiles ||= knowledge.knowsFile(path);
@@ -173,7 +182,7 @@ class BuildStep {
           this.effects.isGuess = this.effects.wasGuess || (!isFound && !isLacking);
           return !isLacking;
         },
-        start: ({ words, env }) => {
+        start: ({ words, env, isBackground }) => {
           this.effects.isSkipped = true;
           if (outer.earlier.includes('standInCode')) return 'skipped';
           const error =
@@ -186,12 +195,29 @@ class BuildStep {
           if (fails) {
             this.output.push({ stream: 'stderr', text: error });
             this.status = exitCodeOf(error);
-          }
+          } else if (!isBackground) this.runCode(derived(outer, { config: { ...outer.config, env } }), words);
           return 'skipped';
         },
         build: { knows, skips: (words) => this.skips(words) },
       },
     });
+  }
+
+  /** Runs the user's code. Its failure counts only if nothing before it was assumed. */
+  private runCode(place: ProgramContext, words: readonly string[]): void {
+    const { context, state, effects } = this;
+    const { output } = effects;
+    const run = runInBuild(place, words);
+    const isCertain = this.assumed.size === 0 && !this.hasMounts && !mayExist(place, '/');
+    const isLimited = state.frames.some(({ deadline }) => deadline !== undefined);
+    if (!run || (run.code !== 0 && !isCertain) || (run.code === null && isLimited)) return;
+    this.hasRunCode = true;
+    for (const { stream, text } of run.output) write(context, state, stream, text);
+    this.effects = { ...noEffects(), words, output };
+    state.status = run.code ?? 1;
+    if (run.code !== null) return;
+    output.push({ stream: 'stderr', text: NEVER_ENDS });
+    this.status = 1;
   }
 
   private skips(words: readonly string[]): boolean {

@@ -8,6 +8,16 @@ export interface NodeCommand extends Pick<Start, 'main' | 'args' | 'options'> {
   modules: Record<string, string>;
 }
 
+/** A step of a process: a program to run, the words of npm, or its failure. */
+export type PlanStep = NodeCommand | { prints: string } | { fails: string; code: number };
+
+export interface Plan {
+  /** Each runs if the one before it has succeeded. */
+  steps: PlanStep[];
+  /** What has started Node.js, which is then not the container's first process. */
+  parent: 'npm' | 'init' | null;
+}
+
 const SHORT: Readonly<Record<string, string>> = {
   '-e': '--eval',
   '-p': '--print',
@@ -17,7 +27,7 @@ const SHORT: Readonly<Record<string, string>> = {
 const TAKES_VALUE = /^--(eval|print|require|import|env-file(-if-exists)?|input-type)$/;
 /** These change nothing that can be seen here. */
 const WITHOUT_EFFECT =
-  /^--(max[-_](old|semi)[-_]space[-_]size=.*|inspect(=.*)?|enable-source-maps|no-(warnings|deprecation)|trace-.*|experimental-(modules|fetch|json-modules)|dns-result-order=.*|harmony)$/;
+  /^--(max[-_](old|semi)[-_]space[-_]size=.*|inspect(=.*)?|enable-source-maps|no-(warnings|deprecation)|trace-.*|experimental-(modules|fetch|json-modules|strip-types)|dns-result-order=.*|harmony)$/;
 
 /** Takes the words after `node`. Returns null without a program, and for an option that is not simulated. */
 export function nodeCommandOf(words: readonly string[], resolve: (path: string) => string): NodeCommand | null {
@@ -28,6 +38,10 @@ export function nodeCommandOf(words: readonly string[], resolve: (path: string) 
     const word = args.shift()!;
     if (word === '--') break;
     if (WITHOUT_EFFECT.test(word)) continue;
+    if (word === '--check' || word === '-c') {
+      options.push('--check');
+      continue;
+    }
     const [name = '', joined] = (SHORT[word] ?? word).split(/=(.*)/s);
     const value = TAKES_VALUE.test(name) ? (joined ?? args.shift()) : undefined;
     if (value === undefined) return null;

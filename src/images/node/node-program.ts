@@ -8,11 +8,12 @@ import { CTRL_C, type Program, type ProgramContext } from '../../engine/runtime/
 import { fatalSignalNumber } from '../../engine/runtime/signals.ts';
 import { NODE } from '../servers/stand-in.ts';
 import type { GuestEvent } from './bridge.ts';
+import type { Plan } from './command-line.ts';
 import { answered, carryOut, closeAll, isOverloaded } from './connections.ts';
 import type { Outcome } from './machine/machine.ts';
 import { nodeRuntime } from './node-runtime.on-demand.ts';
-import { type Plan, planOf, whyStandIn } from './plan.ts';
-import type { Effect, NodeState, Run } from './process-state.ts';
+import { planOf, whyStandIn } from './plan.ts';
+import { type Effect, type NodeState, newRun, type Run } from './process-state.ts';
 import { startEvent } from './start-event.ts';
 import { note, Turn, WAKE } from './turn.ts';
 
@@ -133,12 +134,7 @@ function nextStep(context: ProgramContext, state: NodeState): void {
   }
   // Express reads this variable while it loads.
   const modules = [...context.config.env, ...step.env].some((entry) => entry.startsWith('DEBUG=')) ? {} : step.modules;
-  state.run = {
-    prefix: `${state.steps.length}/`,
-    memory: nodeRuntime().machines().newMemory(modules),
-    ...{ listens: [], notes: [], busyUntil: 0, waiting: null, ports: [], served: {}, opened: {} },
-    ...{ drainsAt: { stdout: 0, stderr: 0 }, stored: 0, unsent: 0 },
-  };
+  state.run = newRun(`${state.steps.length}/`, nodeRuntime().machines().newMemory(modules));
   deliver(context, state, startEvent(context, step, isFirstProcess(context, state) ? 1 : CHILD_PID));
 }
 
@@ -158,7 +154,7 @@ function passInput(context: ProgramContext, state: NodeState): void {
     deliver(context, state, { kind: 'input', text: state.input.shift() ?? null });
 }
 
-function deliver(context: ProgramContext, state: NodeState, event: GuestEvent): void {
+export function deliver(context: ProgramContext, state: NodeState, event: GuestEvent): void {
   const { run } = state;
   if (!run?.memory) return;
   if (run.waiting) return void run.waiting.events.push(event);

@@ -1,6 +1,8 @@
 /** The commands of npm that certainly fail in a build, for want of a lock file, a script or a permission. */
 import type { ProgramContext } from '../../engine/runtime/program.ts';
+import { isRecord } from '../../protocol/is-record.ts';
 import { baseName } from '../catalogue/image-tools.ts';
+import { jsonObject } from '../servers/http-server.ts';
 import { installationOf, manifestIn, textsOf } from './packages.ts';
 import { GRANTS_ACCESS, isRootOnly } from './root-folder.ts';
 
@@ -12,6 +14,20 @@ const NO_LOCK_FILE = `npm error code EUSAGE
 npm error The \`npm ci\` command can only install with an existing package-lock.json or npm-shrinkwrap.json.
 swarmscope: copy your lock file into the image before this step, or use \`npm install\`, which needs none.
 `;
+
+const RENEWS_LOCK_FILE = /\bnpm (i|install|add|update)\b(?!.* (-g|--global)\b)/;
+const STALE_LOCK_FILE = `npm error code EUSAGE
+npm error \`npm ci\` can only install packages when your package.json and package-lock.json are in sync. Please update your lock file with \`npm install\` before continuing.
+`;
+
+/** Simplified: only names are compared, and not versions. */
+function unlockedPackages(files: ProgramContext['files'], manifest: Record<string, unknown>): string[] {
+  const text = files.read('npm-shrinkwrap.json') ?? files.read('package-lock.json') ?? '';
+  const { packages } = jsonObject(text.replace(/^\ufeff/, '')) ?? {};
+  if (!isRecord(packages)) return [];
+  const names = Object.keys({ ...textsOf(manifest.dependencies), ...textsOf(manifest.devDependencies) });
+  return names.filter((name) => !Object.hasOwn(packages, `node_modules/${name}`));
+}
 
 /** npm exits with the negative number of a system error. */
 export const exitCodeOf = (error: string): number => (error.startsWith('npm error code EACCES') ? 243 : 1);
@@ -30,6 +46,11 @@ export function npmFailure(
   if (args.some((word) => /^(--prefix|--workspace|-w)/.test(word))) return null;
   if ((verb === 'ci' || verb === 'clean-install') && LOCK_FILES.every((name) => knows(name) && !files.stat(name)))
     return NO_LOCK_FILE;
+  const mayBeRenewed = commands.some((command) => EDITS_MANIFEST.test(command) || RENEWS_LOCK_FILE.test(command));
+  const unlocked =
+    (verb === 'ci' || verb === 'clean-install') && !mayBeRenewed ? unlockedPackages(files, manifest) : [];
+  if (unlocked.length > 0)
+    return `${STALE_LOCK_FILE}${unlocked.map((name) => `npm error Missing: ${name} from lock file\n`).join('')}`;
   const modules = files.resolve('node_modules');
   const addsPackages =
     installationOf(words) && Object.keys(textsOf(manifest.dependencies)).length > 0 && !files.stat(modules);

@@ -22,9 +22,8 @@ const INSTALL_STEP = /\b(p?npm (\S+ )*(i|install|ci)|yarn)\b(?!.* (-g|--global|g
 const OMITS_DEVELOPMENT = /^--(omit=dev|prod(uction)?(=true)?|only=prod(uction)?)$/;
 const NAME = /^(@[\w.-]+\/)?\w[\w.-]*$/;
 /** Programs often use these without listing them, which works because Express depends on them. */
-const WITH_EXPRESS = 'body-parser cookie debug escape-html http-errors mime-types ms qs serve-static statuses'.split(
-  ' ',
-);
+export const WITH_EXPRESS =
+  'body-parser cookie debug escape-html http-errors mime-types ms qs serve-static statuses'.split(' ');
 
 /** The latest major versions of the simulated packages. */
 const LATEST_MAJOR: Readonly<Record<string, number>> = {

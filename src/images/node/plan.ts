@@ -1,30 +1,26 @@
 /** Decides whether a command runs the user's JavaScript, or else why a stand-in has to play it. */
 import type { Image } from '../../engine/runtime/container.ts';
 import { parentOf } from '../../engine/runtime/container-files.ts';
+import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { StandInReason } from '../../protocol/stand-in-reason.ts';
 import { baseName } from '../catalogue/image-tools.ts';
 import { originOf } from '../catalogue/metadata.ts';
 import { PACKAGES } from './bridge.ts';
-import { type NodeCommand, nodeCommandOf, simpleCommandsOf } from './command-line.ts';
+import { type NodeCommand, nodeCommandOf, type Plan, type PlanStep, simpleCommandsOf } from './command-line.ts';
+import { mayExist } from './missing-files.ts';
 import { installedVersion, manifestIn, type Place, textsOf } from './packages.ts';
-
-/** A step of a process: a program to run, the words of npm, or its failure. */
-export type PlanStep = NodeCommand | { prints: string } | { fails: string; code: number };
-
-export interface Plan {
-  /** Each runs if the one before it has succeeded. */
-  steps: PlanStep[];
-  /** What has started Node.js, which is then not the container's first process. */
-  parent: 'npm' | 'init' | null;
-}
+import { lacksProgram, mayHavePackagePrograms, mountsProject, unknownNpmCommand } from './start-errors.ts';
+import { hasSyntaxError } from './syntax-check.ts';
 
 const INIT = /^(tini|dumb-init)$/;
 const NPM_SCRIPT =
   /^(?:npm (?:run(?:-script)? (\S+)|(start|test))|yarn (?:run )?(?!install$|add |global )(\S+))(?: |$)/;
-/** Steps that may leave files which the simulated build does not have. */
-const GENERATES =
-  /(^RUN|sh -c|[&;|]) +(npm run|yarn (run )?build|pnpm|npx|tsc|git|curl|wget|tar|unzip|make|node)\b|--from=/;
+/** Commands of Yarn itself. */
+const YARN_COMMAND =
+  /^(audit|autoclean|bin|cache|check|config|info|init|link|list|pack|remove|set|upgrade|workspaces?)$/;
+const OTHER_FOLDER = /^(--prefix|--workspace|--cwd|-w)/;
+const TYPE_IMPORT = /^[ \t]*(import|export) type\b[^'";]*['"].*/gm;
 const IMPORT = /(?:\brequire\s*\(|\bimport(?:\s*\()?|\bfrom)\s*(['"`])([^'"`\s]+)\1/g;
 const COMMENT = /^[ \t]*\/\/.*|^[ \t]*\/\*[\s\S]*?(?:\*\/|(?![\s\S]))/gm;
 /** Loading these has no effect that a program could notice, so all processes can share it. */
@@ -33,7 +29,7 @@ const PRELOADED = /^((node:)?http|express|pg|mysql2(\/promise)?|redis|ioredis)$/
 const MOST_NESTED_SCRIPTS = 4;
 const MOST_STEPS = 32;
 
-export function planOf(place: Place, argv: readonly string[]): Plan | StandInReason {
+export function planOf(place: ProgramContext, argv: readonly string[]): Plan | StandInReason {
   if (!hasNode(place.image)) return { is: 'language' };
   const isUnderInit = INIT.test(baseName(argv[0] ?? ''));
   const words = isUnderInit ? argv.slice(argv.findIndex((word, at) => at > 0 && !word.startsWith('-'))) : argv;
@@ -43,7 +39,7 @@ export function planOf(place: Place, argv: readonly string[]): Plan | StandInRea
 }
 
 /** Returns null if the command runs. */
-export function whyStandIn(place: Place, argv: readonly string[]): StandInReason | null {
+export function whyStandIn(place: ProgramContext, argv: readonly string[]): StandInReason | null {
   const plan = planOf(place, argv);
   return 'is' in plan ? plan : null;
 }
@@ -56,13 +52,21 @@ function hasNode(image: Image | null): boolean {
   );
 }
 
-function stepsOf(place: Place, argv: readonly string[], env: string[], depth: number): PlanStep[] | StandInReason {
+function stepsOf(
+  place: ProgramContext,
+  argv: readonly string[],
+  env: string[],
+  depth: number,
+): PlanStep[] | StandInReason {
   const [path = '', ...args] = argv;
   const name = baseName(path);
   const unknown = { is: 'command', command: argv.join(' ') } as const;
   if (depth > 0 && (name === 'cross-env' || /^\w+=/.test(path)))
     return stepsOf(place, args, name === 'cross-env' ? env : [...env, path], depth);
   if (depth > 0 && name === 'echo') return [{ prints: `${args.join(' ')}\n` }];
+  if (depth > 0 && name === 'exit' && /^\d+$/.test(args[0] ?? '')) return [{ fails: '', code: Number(args[0]) & 255 }];
+  const npmError = name === 'npm' && unknownNpmCommand(args[0]);
+  if (npmError) return [{ fails: npmError, code: 1 }];
   if (name === 'nodemon') {
     const isInstalled = hasNodemon(place);
     const isCertain = depth > 0 && place.image?.history && !mayExist(place, '/') && !mountsProject(place);
@@ -72,15 +76,35 @@ function stepsOf(place: Place, argv: readonly string[], env: string[], depth: nu
   }
   const script = NPM_SCRIPT.exec([name, ...args.filter((word) => !word.startsWith('-'))].join(' '));
   if (script && depth < MOST_NESTED_SCRIPTS) {
+    const wanted = (script[1] ?? script[2] ?? script[3])!;
     const passed = args.includes('--') ? args.slice(args.indexOf('--') + 1) : [];
-    return scriptSteps(place, (script[1] ?? script[2] ?? script[3])!, passed, env, depth + 1);
+    if (args.slice(0, args.length - passed.length).some((word) => OTHER_FOLDER.test(word))) return unknown;
+    if (!Object.hasOwn(textsOf(manifestIn(place.files, place.files.resolve('.'))?.scripts), wanted)) {
+      if (args.includes('--if-present')) return [];
+      const mayBeOther = wanted !== 'start' && (YARN_COMMAND.test(wanted) || mayHavePackagePrograms(place));
+      if (name === 'yarn' && mayBeOther) return unknown;
+    }
+    return scriptSteps(place, wanted, passed, env, depth + 1);
   }
-  // The image's entry point puts `node` before a file that is no program.
-  const isSource = /\.[cm]?js$/.test(name) || /^#!.*\bnode\b/.test(place.files.read(path) ?? '');
+  const isAbsent = !/^node(js)?$/.test(name) && lacksProgram(place, path, depth > 0);
+  // The image's entry point puts `node` before a word that is no program.
+  const isSource =
+    /\.[cm]?[jt]s$/.test(name) ||
+    /^#!.*\bnode\b/.test(place.files.read(path) ?? '') ||
+    (isAbsent && depth === 0 && followsEntrypoint(place, path));
+  // Simplified: an `ENTRYPOINT` that is absent also exits so, where Docker refuses to start it.
+  if (!isSource && isAbsent) return [{ fails: `sh: ${path}: not found\n`, code: 127 }];
   if (!isSource && !/^node(js)?$/.test(name)) return unknown;
   const command = nodeCommandOf(isSource ? argv : args, (file) => place.files.resolve(file));
-  return command ? (obstacleTo(place, command) ?? [{ ...command, env }]) : unknown;
+  if (!command) return unknown;
+  const obstacle = command.options.includes('--check') ? null : obstacleTo(place, command);
+  return obstacle && !(obstacle.is === 'package' && hasSyntaxError(place, command)) ? obstacle : [{ ...command, env }];
 }
+
+const followsEntrypoint = ({ image, config }: ProgramContext, word: string): boolean =>
+  image?.entrypoint.join() === 'docker-entrypoint.sh' &&
+  !config.entrypoint.length &&
+  word === (config.command[0] ?? image.command[0]);
 
 const hasNodemon = (place: Place): boolean =>
   installedVersion(place, 'nodemon', '.') !== null ||
@@ -88,12 +112,8 @@ const hasNodemon = (place: Place): boolean =>
     place.image?.history?.some(({ createdBy }) => !createdBy.includes('#(nop)') && /\bnodemon\b/.test(createdBy)),
   );
 
-/** A real host's folder may hold packages that were not brought along. */
-const mountsProject = ({ config, files }: Place): boolean =>
-  config.mounts.some(({ target }) => `${files.resolve('node_modules')}/`.startsWith(`${target}/`));
-
 function scriptSteps(
-  place: Place,
+  place: ProgramContext,
   name: string,
   args: string[],
   outer: string[],
@@ -151,10 +171,9 @@ function obstacleTo(place: Place, { main, options, modules }: NodeCommand): Stan
     const entry = textsOf(manifestIn(files, path)).main ?? 'index.js';
     const candidates = [path, `${path}.js`, `${path}.json`, `${path}/${entry}`, `${path}/${entry}.js`];
     const file = candidates.find((candidate) => files.read(candidate) !== null);
-    if (!file && 'file' in main && specifier === main.file && mayExist(place, path))
-      return { is: 'missing-file', file: path };
+    if (!file && mayExist(place, path)) return { is: 'missing-file', file: path };
     if (!file || seen.has(files.resolve(file))) continue;
-    if (/\.[cm]?tsx?$/.test(file)) return { is: 'language' };
+    if (/\.tsx$/.test(file)) return { is: 'language' };
     seen.add(files.resolve(file));
     open.push(...importsOf(files.read(file)!).map((next) => ({ specifier: next, folder: parentOf(file) })));
   }
@@ -165,17 +184,4 @@ function obstacleTo(place: Place, { main, options, modules }: NodeCommand): Stan
 const SHADOWED = /^(crypto|events|fs|https?|os|path|querystring|url|util)$/;
 
 const importsOf = (source: string): string[] =>
-  Array.from(source.replace(COMMENT, '').matchAll(IMPORT), (match) => match[2]!);
-
-/** An imported stack seldom brings along the code that its host paths hold. */
-function mayExist({ image, config, files }: Place, path: string): boolean {
-  const isInBareMount = config.mounts.some(
-    ({ target }) =>
-      `${path}/`.startsWith(`${target}/`) &&
-      files.list(target)?.every((name) => !/\.[cm]?js$|^package\.json$/.test(name)),
-  );
-  const isGenerated = image?.history?.some(
-    ({ createdBy }) => !/\b(CMD|ENTRYPOINT|HEALTHCHECK|USER|--chown)\b/.test(createdBy) && GENERATES.test(createdBy),
-  );
-  return (isInBareMount && !image?.history) || Boolean(isGenerated);
-}
+  Array.from(source.replace(COMMENT, '').replace(TYPE_IMPORT, '').matchAll(IMPORT), (match) => match[2]!);

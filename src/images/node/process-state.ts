@@ -1,7 +1,7 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { GuestEvent, HostCalls, Message } from './bridge.ts';
+import type { Plan } from './command-line.ts';
 import type { Memory } from './machine/machine-pool.ts';
-import type { Plan } from './plan.ts';
 
 /** A call that others can notice. It is made when the computation before it has had its time. */
 export type Effect = {
@@ -38,6 +38,13 @@ export interface Run {
   stored: number;
   hasNotedPermissions?: true;
 }
+
+export const newRun = (prefix: string, memory: Memory): Run => ({
+  prefix,
+  memory,
+  ...{ listens: [], notes: [], busyUntil: 0, waiting: null, ports: [], served: {}, opened: {} },
+  ...{ drainsAt: { stdout: 0, stderr: 0 }, stored: 0, unsent: 0 },
+});
 
 export interface NodeState extends Plan {
   run: Run | null;

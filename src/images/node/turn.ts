@@ -13,9 +13,10 @@ import { notingPermissions } from '../servers/permission-note.ts';
 import type { FileResult } from './bridge.ts';
 import { fileCalls } from './file-calls.ts';
 import type { Host, Machine } from './machine/machine.ts';
+import { mayExist } from './missing-files.ts';
 import { installedVersion } from './packages.ts';
 import type { Effect, Run } from './process-state.ts';
-import { isRootOnly } from './root-folder.ts';
+import { isRootOnly, rootsVolumeAt } from './root-folder.ts';
 
 export const WAKE = 'wake';
 
@@ -33,6 +34,7 @@ const BUSY_WAIT = { reads: 5000, skip: 100 };
 const OUTPUT = { timePerByte: 16, burst: 512 * 1024, bytesPerWrite: 100 };
 /** Resolving a path takes quadratic time, so no longer one exists. */
 const LONGEST_PATH = { characters: 1024, names: 32 };
+const MISSING_FILE = /ENOENT: no such file|Cannot find module '[./]/;
 const MOST_NOTES = 50;
 const MOST_PORTS = 64;
 
@@ -78,7 +80,16 @@ export class Turn {
       ...fileCalls(
         run,
         (path, use) => this.withFiles(path, use),
-        (path) => isRootOnly(context, path),
+        (path) => {
+          const volume = rootsVolumeAt(context, path);
+          if (volume)
+            note(
+              context,
+              run,
+              `a new volume belongs to root, unless the image says otherwise. Before USER, add: RUN mkdir -p ${volume} && chown ${context.config.user} ${volume}`,
+            );
+          return volume !== null || isRootOnly(context, path);
+        },
       ),
       installed: (name, folder) => {
         const result = this.withFiles(folder, () => ({ value: installedVersion(context, name, folder) }));
@@ -151,6 +162,12 @@ export class Turn {
       run.drainsAt[stream] = context.now + (backlog + kept.length + OUTPUT.bytesPerWrite) * OUTPUT.timePerByte;
       context.write(stream, kept.length < text.length ? `${kept}\n` : kept);
     }
+    if (MISSING_FILE.test(kept) && context.image?.history && mayExist(context, '/'))
+      note(
+        context,
+        run,
+        'a step of the build was not simulated, and may have made the missing file. So your code may be right.',
+      );
     if (kept.length < text.length)
       note(context, run, 'this program prints too fast for the simulator, which drops some of its output.');
   }

@@ -18,6 +18,7 @@ export interface Applied {
   /** The image's files afterwards. */
   readonly files: Image['files'];
   readonly isExact: boolean;
+  readonly hasRunCode: boolean;
   /** Distinguishes the results of the same `RUN`: the daemon's id, or a random one with `--no-cache`. */
   readonly salt: string;
   readonly now: Micros;
@@ -26,7 +27,10 @@ export interface Applied {
 export const isCopy = ({ name }: Instruction): boolean => name === 'COPY' || name === 'ADD';
 
 /** Returns the image after an instruction. Its ID is a hash of its inputs, so an unchanged step hits the cache. */
-export function imageAfter(stage: StageState, { instruction, args, files, isExact, salt, now }: Applied): Image {
+export function imageAfter(
+  stage: StageState,
+  { instruction, args, files, isExact, hasRunCode, salt, now }: Applied,
+): Image {
   const image = stage.image!;
   // The same instruction may give a different result with other build arguments.
   const argumentsText = JSON.stringify(stage.variables) + instruction.documents.map(({ text }) => text).join('');
@@ -43,6 +47,7 @@ export function imageAfter(stage: StageState, { instruction, args, files, isExac
     sizeBytes: 0,
     createdAt: now,
     ...(isExact && { isExact }),
+    ...(hasRunCode && { hasRunCode }),
   };
   const history = [step, ...(image.history ?? [])];
   return { ...image, ...effectOf(stage, instruction, args), ...(files && { files }), id, createdAt: now, history };

@@ -11,6 +11,7 @@ import { ContainerFiles, type FileTree, NO_MOUNTS } from '../../runtime/containe
 import type { ImageLibrary } from '../../runtime/image-library.ts';
 import { platformOfImage } from '../../runtime/platforms.ts';
 import type { ProgramContext } from '../../runtime/program.ts';
+import { validateUser } from '../../runtime/users.ts';
 import { runcFailed } from '../../runtime/validate-config.ts';
 import { type Instruction, listOf } from './dockerfile.ts';
 
@@ -28,6 +29,7 @@ export interface RunResult {
   /** The image's files after the step. */
   readonly files: Image['files'];
   readonly isExact: boolean;
+  readonly hasRunCode?: boolean;
   /** The step's output, with a note on any assumption. */
   readonly output: string;
   /** The error that ends the build. */
@@ -41,10 +43,16 @@ const DEFAULT_SHELL = ['/bin/sh', '-c'];
 export function runStep(step: RunStep): RunResult {
   if (step.earlier.includes('lenientBuilds')) return { files: filesAfterLenientRun(step), isExact: false, output: '' };
   const { library, image, instruction } = step;
+  const error = validateUser(library, image, step.earlier, image.user ?? '');
+  if (error && !step.earlier.includes('standInCode')) return { files: image.files, isExact: false, output: '', error };
   const argv = commandOf(instruction, image.shell ?? DEFAULT_SHELL);
   const tree: FileTree = { ...image.files };
   const hasMounts = FLAGS.exec(instruction.rest)?.[0].includes('--mount') === true;
-  const { status, refusal, output, assumed, isExact } = library.runStep(contextOf(step, tree), argv, hasMounts);
+  const { status, refusal, output, assumed, isExact, hasRunCode } = library.runStep(
+    contextOf(step, tree),
+    argv,
+    hasMounts,
+  );
   const printed = output.map(({ stream, text }) => (stream === 'stderr' ? `\x1b[91m${text}\x1b[0m` : text)).join('');
   const ending = /[^\n]$/.test(output.at(-1)?.text ?? '') ? '\n' : '';
   const note = `swarmscope: not simulated, and assumed to succeed: ${assumed.join(', ')}.\n`;
@@ -52,6 +60,7 @@ export function runStep(step: RunStep): RunResult {
   return {
     files: assumed.length === 0 || isExact ? tree : withoutUnknown(image, tree),
     isExact,
+    hasRunCode,
     output: printed + ending + (assumed.length > 0 ? note : ''),
     ...(status !== 0 && { error: refusal === undefined ? failure : runcFailed(refusal) }),
   };

@@ -155,6 +155,7 @@ function perform(daemon: Daemon, call: Call, build: Build, instruction: Instruct
     args,
     files,
     isExact: run?.isExact === true,
+    hasRunCode: run?.hasRunCode === true,
     salt,
     now: daemon.host.now,
   });

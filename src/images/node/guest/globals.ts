@@ -2,7 +2,7 @@
 
 import { Buffer } from 'node:buffer';
 import { inspect } from './core/errors.ts';
-import { library, native, started } from './core/host.ts';
+import { library, majorVersion, native } from './core/host.ts';
 import { defineLazily } from './core/lazy.ts';
 import console from './modules/console.ts';
 import process from './modules/process.ts';
@@ -40,7 +40,7 @@ for (const [entry, names] of Object.entries(PROVIDED))
   for (const name of names) defineLazily(globalThis, { [name]: () => provide(entry, names)[name] });
 defineLazily(globalThis, {
   crypto: () => library<typeof import('node:crypto')>('crypto').webcrypto,
-  navigator: () => ({ userAgent: `Node.js/${Number.parseInt(started.version.slice(1), 10)}`, language: 'en-US' }),
+  navigator: () => ({ userAgent: `Node.js/${majorVersion()}`, language: 'en-US' }),
 });
 fillRealNames('globalThis', globalThis);
 

@@ -69,6 +69,7 @@ export const PARTS: Readonly<Record<string, string>> = {
   'part/formats': './web/formats.ts',
   'part/inspect': 'node-inspect-extracted',
   'part/text': './web/text.ts',
+  'part/typescript': './loader/typescript.ts',
   'part/url': './web/url.ts',
 };
 

@@ -85,9 +85,12 @@ function readNumber(session: Session, given: string, target: Target): Value {
   return Number(round(decimal(text), 0));
 }
 
+const MONTH_FIRST = /^(\d\d?)([-/.])(\d\d?)\2(\d{4})\b/;
+
 function readDateOrTime(session: Session, text: string, target: Target): number {
   const { kind } = target.type;
-  const moment = readMoment(text.trim());
+  // PostgreSQL's default `DateStyle` puts the month first.
+  const moment = readMoment(isMysql(session) ? text.trim() : text.trim().replace(MONTH_FIRST, '$4-$1-$3'));
   const mysql = `1292 (22007): Incorrect ${kind === 'timestamp' ? 'datetime' : kind} value: '${text}'`;
   const value = kind === 'time' ? readTime(text.trim()) : null;
   if (value !== null) return value;

@@ -23,6 +23,8 @@ declare const libraryLoader: (name: string) => unknown;
 /** How the process was started, and when. It is filled before the program's first line runs. */
 export const started = {} as Start & { atMs: number };
 
+export const majorVersion = (): number => Number.parseInt(started.version.slice(1), 10);
+
 type Handlers = { [Kind in GuestEvent['kind']]?: (event: Extract<GuestEvent, { kind: Kind }>) => void };
 
 /** The part of the guest that causes a kind of event adds its handler here. */

@@ -2,7 +2,7 @@
 
 import { dirname, extname, resolve } from 'node:path';
 import { coded, wrongType } from '../core/errors.ts';
-import { native, started } from '../core/host.ts';
+import { library, majorVersion, native } from '../core/host.ts';
 import { sources } from '../core/stack-traces.ts';
 import { reword } from '../core/v8-words.ts';
 import { gap } from '../gaps.ts';
@@ -34,12 +34,20 @@ export function prepared(file: string, text: string, start: string): string {
   return start + text.replace(/^#!/, '//');
 }
 
-function compile(file: string, text: string): Wrapper {
+export function compile(file: string, text: string): Wrapper {
   return native.evaluate(`${prepared(file, text, WRAPPER_START)}\n})`, file) as Wrapper;
 }
 
 /** Node.js has looked at the syntax of a file without a type since 20.19. */
-const detectsSyntax = (): boolean => Number.parseInt(started.version.slice(1), 10) >= 20;
+const detectsSyntax = (): boolean => majorVersion() >= 20;
+
+/** Node.js has stripped types since 22.18. */
+const stripsTypes = (file: string): boolean => /\.[cm]?ts$/.test(file) && majorVersion() >= 22;
+
+export function readCode(file: string): string {
+  const text = readSource(file);
+  return stripsTypes(file) ? library<(file: string, text: string) => string>('part/typescript')(file, text) : text;
+}
 
 /** Whether a source that nothing marks as an ES module can only be one. */
 export function hasModuleSyntax(file: string, text: string): boolean {
@@ -55,14 +63,16 @@ export function hasModuleSyntax(file: string, text: string): boolean {
 }
 
 export function formatOf(file: string): 'commonjs' | 'module' | 'json' {
-  const extension = extname(file);
-  if (/^\.([cm]?ts|node)$/.test(extension)) gap(`${extension} files`);
+  const extension = stripsTypes(file) ? extname(file).replace('ts', 'js') : extname(file);
+  if (extension === '.node') gap('.node files');
   if (extension === '.json') return 'json';
   if (extension === '.cjs') return 'commonjs';
   if (extension === '.mjs') return 'module';
   const type = nearestManifest(file)?.type;
+  if (type === 'module' && /^\.[cm]?ts$/.test(extension))
+    throw coded('ERR_UNKNOWN_FILE_EXTENSION', `Unknown file extension "${extension}" for ${file}`, TypeError);
   if (type === 'module' || type === 'commonjs') return type;
-  return hasModuleSyntax(file, readSource(file)) ? 'module' : 'commonjs';
+  return hasModuleSyntax(file, readCode(file)) ? 'module' : 'commonjs';
 }
 
 export function notFound(specifier: string, parent: Module | null): Error {
@@ -128,7 +138,7 @@ export function loadFile(file: string, parent: Module | null, isMain = false): u
   cache[file] = module;
   try {
     if (format === 'json') module.exports = parseJson(file, readSource(file));
-    else run(module, readSource(file));
+    else run(module, readCode(file));
     module.loaded = true;
   } finally {
     if (!module.loaded) delete cache[file];

@@ -5,7 +5,7 @@ import { coded } from '../core/errors.ts';
 import { pathOfUrl } from '../core/file-url.ts';
 import { call, native, started } from '../core/host.ts';
 import { forgetRejections } from '../core/loop.ts';
-import { formatOf, loader, loadFile, prepared } from './commonjs.ts';
+import { formatOf, loader, loadFile, prepared, readCode } from './commonjs.ts';
 import { fileAt, findFile, findProvided, isPath, loadProvided, packageOf, readSource } from './resolve.ts';
 
 /** How the sources that are written here reach `helpers`. */
@@ -78,7 +78,7 @@ export function loadModule(name: string): string {
   if (name === RUNS_IN_ORDER) return passingOn(name, []);
   if (!name.startsWith('/')) return passingOn(name, Object.getOwnPropertyNames(loadProvided(name)));
   const format = formatOf(name);
-  if (format === 'module') return moduleSource(name, readSource(name));
+  if (format === 'module') return moduleSource(name, readCode(name));
   return passingOn(name, format === 'json' ? [] : namesInCommonJs(readSource(name)));
 }
 

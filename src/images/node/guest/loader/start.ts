@@ -1,12 +1,22 @@
 /** Starts the program, as the command `node` does. */
 
 import { join } from 'node:path';
-import { call, handlers, native, started } from '../core/host.ts';
+import { call, handlers, majorVersion, native, started } from '../core/host.ts';
 import { defineLazily } from '../core/lazy.ts';
 import { forgetRejections, lifecycle } from '../core/loop.ts';
 import { reword } from '../core/v8-words.ts';
 import output from '../modules/console.ts';
-import { formatOf, hasModuleSyntax, loadFile, newModule, notFound, prepared, requireFor } from './commonjs.ts';
+import {
+  compile,
+  formatOf,
+  hasModuleSyntax,
+  loadFile,
+  newModule,
+  notFound,
+  prepared,
+  readCode,
+  requireFor,
+} from './commonjs.ts';
 import { importFile, moduleSource } from './es-modules.ts';
 import { fileAt, findFile } from './resolve.ts';
 
@@ -18,6 +28,8 @@ const UNSETTLED_AWAIT = 13;
 
 /** `node -e` has these as globals. */
 const EVAL_MODULES = ['assert', 'dns', 'events', 'fs', 'http', 'https', 'net', 'os', 'path', 'stream', 'url', 'util'];
+
+const SINCE_18 = ['fetch', 'FormData', 'Headers', 'Request', 'Response'];
 
 function valuesOf(option: string): string[] {
   return started.options.filter((one) => one.startsWith(`${option}=`)).map((one) => one.slice(option.length + 1));
@@ -60,10 +72,22 @@ function awaitMain(evaluation: Promise<unknown>): void {
   native.runJobs();
 }
 
+/** QuickJS cannot only parse an ES module, so its first import fails before anything is loaded. */
+function check(file: string): void {
+  const text = readCode(file);
+  if (formatOf(file) !== 'module') return void compile(file, text);
+  try {
+    native.evaluateModule(prepared(file, text, "import 'node:checked';"), file);
+  } catch (error) {
+    if ((error as { code?: string }).code !== 'ERR_UNKNOWN_BUILTIN_MODULE') throw error;
+  }
+}
+
 function runFile(path: string): void {
   const file = findFile(path);
   if (file === undefined) throw notFound(path, null);
-  if (formatOf(file) === 'module') awaitMain(importFile(file));
+  if (started.options.includes('--check')) check(file);
+  else if (formatOf(file) === 'module') awaitMain(importFile(file));
   else loadFile(file, null, true);
 }
 
@@ -73,6 +97,7 @@ handlers.start = (start) => {
   const { main } = start;
   process.argv.push(...('file' in main ? [main.file] : []), ...start.args);
   readEnvFiles();
+  if (majorVersion() < 18) for (const name of SINCE_18) Reflect.deleteProperty(globalThis, name);
   if (!/^((Etc\/)?(UTC|GMT)0?)?$/.test(process.env.TZ ?? '')) call('gap', `The time zone ${process.env.TZ}`);
   const module = newModule(join(start.cwd, EVAL), null);
   const require = requireFor(module);

@@ -7,6 +7,7 @@ import axios, {
   CanceledError,
   type InternalAxiosRequestConfig as Config,
 } from 'axios';
+import { library } from '../core/host.ts';
 import { gap } from '../gaps.ts';
 
 async function send(config: Config, url: string): Promise<Response> {
@@ -16,7 +17,7 @@ async function send(config: Config, url: string): Promise<Response> {
     headers.set('Authorization', `Basic ${Buffer.from(`${auth.username}:${auth.password}`).toString('base64')}`);
   const signals = [signal as AbortSignal | undefined, timeout ? AbortSignal.timeout(timeout) : undefined];
   try {
-    return await fetch(url, {
+    return await library<{ fetch: typeof fetch }>('part/fetch').fetch(url, {
       method: config.method,
       headers: headers.toJSON(true) as Record<string, string>,
       body: config.data,
