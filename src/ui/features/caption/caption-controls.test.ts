@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mainControl, showsProblemCount } from './caption-controls.ts';
+import { mainControl, showsProblemCount, yieldsToWhatIf } from './caption-controls.ts';
 
 const moving = { phase: { is: 'election' }, steps: ['timers', 'election'] };
 const recap = { ...moving, phase: { is: 'recap' } };
@@ -29,3 +29,11 @@ test('the count replaces Why? only for a problem that the caption does not tell'
   expect(showsProblemCount(findings, ['b'], true)).toBe(true);
   expect(showsProblemCount(findings, ['a'], false)).toBe(true);
 });
+
+test.each(['fix', 'follow', 'replay', 'kill-leader'])(
+  'a recap with problems has room for What if beside %s',
+  (main) => {
+    expect(yieldsToWhatIf(recap, main, true)).not.toBeNull();
+    expect(yieldsToWhatIf(moving, main, true)).toBeNull();
+  },
+);

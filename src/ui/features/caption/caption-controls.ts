@@ -39,13 +39,16 @@ export function showsProblemCount(
   return !hasWhy || findings.some(({ id, severity }) => severity === 'problem' && !coveredIds.includes(id));
 }
 
-/** Returns the control whose place What if takes in a recap: Why?, unless the problem count needs that place. */
+/**
+ * Returns the control whose place What if takes in a recap: Why?, unless the problem count needs that place. A fix and a
+ * request to follow stay, and the Faults menu gives way.
+ */
 export function yieldsToWhatIf(
   story: CaptionState['story'],
   main: MainControl,
   hasCount: boolean,
-): 'why' | 'main' | null {
+): 'why' | 'main' | 'faults' | null {
   if (story?.phase.is !== 'recap') return null;
   if (!hasCount) return 'why';
-  return main === 'replay' || main === 'kill-leader' ? 'main' : null;
+  return main === 'replay' || main === 'kill-leader' ? 'main' : 'faults';
 }

@@ -56,6 +56,7 @@ function StandardCaption({ count, parts, text }: CaptionProps & { parts: StoryPa
   const usual = mainControl({ story, isStepping, hasFix: Boolean(fix), hasRequest: offer !== undefined, hidden });
   const hasCount = showsProblemCount(useFindings(), told, Boolean(text.why));
   const yielding = useCanAskWhatIf() ? yieldsToWhatIf(story, usual, hasCount) : null;
+  const hidesFaults = yielding === 'faults' && !hidden.includes('story');
   const goal = useChecklist(({ announcement }) => (text.topic === 'report' ? announcement : null));
   const main = yielding === 'main' || goal?.experiment ? null : usual;
   return (
@@ -75,7 +76,12 @@ function StandardCaption({ count, parts, text }: CaptionProps & { parts: StoryPa
             parts && <parts.FollowingButtons />
           ) : (
             <>
-              {isSimulated && <FaultsMenu />}
+              {isSimulated && (
+                // A narrow caption keeps the menu, which is smaller and has What if too.
+                <div className={hidesFaults ? 'hidden @max-[640px]:contents' : 'contents'}>
+                  <FaultsMenu />
+                </div>
+              )}
               {main === 'kill-leader' && isSimulated && <KillLeaderButton isPrimary={!isGuided && !goal} />}
               {goal?.experiment && parts && <parts.WatchButton experiment={goal.experiment} />}
               {main === 'next' && parts && <parts.NextButton />}
@@ -83,7 +89,11 @@ function StandardCaption({ count, parts, text }: CaptionProps & { parts: StoryPa
               {main === 'replay' && story && parts && <parts.ReplayButton story={story} />}
               {main === 'follow' && offer && parts && <parts.FollowButton offer={offer} />}
               {main === 'fix' && fix && parts && <parts.FixButton fix={fix} />}
-              {yielding && parts && <parts.WhatIfButton isPrimary={main === 'replay' || main === null} />}
+              {yielding && parts && (
+                <div className={hidesFaults ? 'contents @max-[640px]:hidden' : 'contents'}>
+                  <parts.WhatIfButton isPrimary={main === 'replay' || main === null} />
+                </div>
+              )}
             </>
           )}
         </div>
