@@ -250,6 +250,21 @@ test('a change is made in the order in which it was tried @long', async ({ swarm
   await expect.poll(isOn).toBe(false);
 });
 
+test('a change that was tried before a bad update is made before it @long', async ({ swarm, page }) => {
+  await swarm.open();
+  await swarm.run('node1', 'docker service update -d --image nginx:nosuch web');
+  await swarm.advance(40);
+  await page.getByRole('button', { name: 'What if…' }).click();
+  await choose(page, 'the failure action of web', 'the update order of web');
+  await expect(answerOf(page)).toContainText('Without the change: The update of web was paused.', ANSWER);
+  await press(page, 'Rewind and make this change');
+  await expect(screenOf(page)).toBeHidden();
+  await swarm.advance(10);
+  await expect
+    .poll(async () => (await swarm.snapshot()).services[0])
+    .toMatchObject({ image: 'nginx:1.26', running: 6, updatePolicy: { order: 'start-first' } });
+});
+
 test('the clicker opens the experiment of a scene and leaves it, from either window @long', async ({
   swarm,
   page,

@@ -52,6 +52,8 @@ export interface Outcome {
   short: readonly (Shortage & { obstacle?: Wait | Decision })[];
   /** By the name of each service that has been without any task: the longest such time, in seconds. */
   outages: Readonly<Record<string, number>>;
+  /** The lowest point of each service that has lost running tasks. Tasks that it never had are not `desired`. */
+  dips: readonly Shortage[];
   /** How many managers can talk to each other in the end. */
   managers: { reachable: number; total: number };
   /** The nodes whose failure the managers had to notice. */

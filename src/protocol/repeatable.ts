@@ -1,5 +1,5 @@
 /** Chooses among the actions of a history that What if can repeat. Every list has the latest action first. */
-import type { Micros } from './events.ts';
+import type { EventId, Micros } from './events.ts';
 import type { UserAction } from './undo.ts';
 import type { Subject } from './what-if.ts';
 
@@ -9,6 +9,8 @@ export type HistorySubject = Extract<Subject, { is: 'history' }>;
 export interface Repeatable {
   subject: HistorySubject;
   actions: readonly UserAction[];
+  /** The last event before it. */
+  after: EventId;
   /** The times of its first and its last input. */
   at: Micros;
   until: Micros;

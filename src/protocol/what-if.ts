@@ -93,7 +93,16 @@ export const MAX_MANAGERS = 7;
 /** A line that has not returned after this long is interrupted. */
 export const COMMAND_MINUTES = 5;
 
+/** A service cannot work without this host: it is the server of a volume, or the only node that a constraint allows. */
+export interface Dependency {
+  service: string;
+  host: string;
+  by: 'storage' | 'constraint';
+}
+
 export interface Run extends Outcome {
+  /** Those that hold in the end. */
+  dependencies: readonly Dependency[];
   /** For each task on the hosts that the action hit, the name of its service. */
   hit: readonly string[];
   hitsLeader: boolean;

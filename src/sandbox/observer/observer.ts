@@ -6,7 +6,14 @@ import { assess } from '../../diagnosis/assessment/assess.ts';
 import type { Decision } from '../../protocol/decision.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { LoadView } from '../../protocol/network-view.ts';
-import { type DataHarm, type Ending, type Figures, isPaused, type Outcome } from '../../protocol/outcome.ts';
+import {
+  type DataHarm,
+  type Ending,
+  type Figures,
+  isPaused,
+  type Outcome,
+  type Shortage,
+} from '../../protocol/outcome.ts';
 import type { Setting } from '../../protocol/settings.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Wait, WaitReason } from '../../protocol/wait.ts';
@@ -108,6 +115,9 @@ export class Observer {
   readonly #markedDown = new Map<string, Micros>();
   #falseAlarms = 0;
   #wasShort = false;
+  /** By the id of the service. */
+  readonly #mostRunning = new Map<string, number>();
+  readonly #dips = new Map<string, Shortage>();
   readonly #updated = new Set<string>();
 
   /** Create it before anything is done to the copy. */
@@ -215,7 +225,9 @@ export class Observer {
       .filter((service) => /^(updating|rollback_started)$/.test(service.updateStatus?.state ?? ''))
       .flatMap((service) => (this.#watch.judges?.(service) === false ? [] : service.name));
     for (const name of this.updating) this.#updated.add(name);
-    for (const { id, service, running, isShort } of this.counts) {
+    for (const count of this.counts) {
+      const { id, service, running, isShort } = count;
+      this.#noteDip(count);
       this.#wasShort ||= isShort;
       if (isShort || this.updating.includes(service)) this.disturbedAt.set(service, at);
       const low = this.lows.get(id) ?? { service, fewest: running, outage: null };
@@ -228,6 +240,14 @@ export class Observer {
       for (const one of standingsOf(snapshot).get(id)?.live ?? [])
         if (!this.#oldTasks.has(one.task.id) && this.#noteProgress(`${id} ${placeOf(one)}`, at)) this.gainedAt = at;
     }
+  }
+
+  #noteDip({ id, service, running, desired: wanted, isShort }: Count): void {
+    const most = Math.max(running, this.#mostRunning.get(id) ?? 0);
+    this.#mostRunning.set(id, most);
+    const [desired, deepest] = [Math.min(most, wanted), this.#dips.get(id)];
+    if (isShort && running / desired < (deepest ? deepest.running / deepest.desired : 1))
+      this.#dips.set(id, { service, running, desired });
   }
 
   /** Returns false if the cluster has been in this state before. */
@@ -304,6 +324,7 @@ export class Observer {
         return { service, running, desired, ...(obstacle && { obstacle }) };
       }),
       outages: Object.fromEntries(outages),
+      dips: [...this.#dips.values()],
       managers: { reachable: group.length, total },
       failedNodes: [...this.#failedNodes],
       markedDown: [...this.#failedNodes].filter((node) => this.#markedDown.has(node)),

@@ -184,3 +184,37 @@ test('a question that is slightly too costly gets all its runs', { tags: ['long'
   expect([answer.runs, caveatsOf(answer)]).toEqual([50, []]);
   expect(verdictOf(answer).headline).toBe('Worse: web would stay without any task. As it was: 5 of 6.');
 });
+
+test('a much deeper dip in the running tasks makes a trade-off', async () => {
+  const line = 'docker service update -d --update-parallelism 0 --update-failure-action rollback web';
+  const { headline, rest } = verdictOf(await ask(BROKEN.replace('broken', 'nosuch'), 'before', line, FEW));
+  expect(headline).toMatch(/^A trade-off: web would have all its tasks again/);
+  expect(rest[0]).toMatch(/^The catch: web would fall to [012] of 6 tasks for a while, instead of 5 of 6\.$/);
+});
+
+test('storage on a node is a catch, and the reason is that of the run without the change', async () => {
+  const options = 'volume-opt=type=nfs,volume-opt=device=:/srv,volume-opt=o=addr=192.168.99.103';
+  const exported = `node3: sudo mkdir -p /srv && echo "/srv *(rw,no_root_squash)" | sudo tee -a /etc/exports && sudo exportfs -ra`;
+  const line = `docker service update --mount-add src=nfs,dst=/data,${options} db`;
+  expect(verdictOf(await ask(KILL, 'before', line, 1, [...FREE, exported])).rest).toEqual([
+    'Without the change: A local volume does not follow its task to another node.',
+    'The catch: the new storage of db starts empty, so copy the data first.',
+    'Also, db would depend on node3, which serves its files.',
+  ]);
+});
+
+test('pinning a service is a catch, even if the action does not show it', async () => {
+  const line = `docker service update --constraint-add ${PIN} db`;
+  expect(verdictOf(await ask('!power-off node5', 'before', line, 1, FREE)).rest).toContain(
+    'The catch: db would depend on node4, the only node that may run it.',
+  );
+});
+
+test('a new cluster that is forced has only one manager', async () => {
+  const [setup, line] = [['!power-off node2'], 'node3: docker swarm init --force-new-cluster'];
+  const { is, rest } = verdictOf(await ask('!power-off node1', 'after', line, 1, setup));
+  expect([is, rest]).toEqual([
+    'better',
+    expect.arrayContaining(['The catch: only one manager would remain, so the swarm could not survive its loss.']),
+  ]);
+});

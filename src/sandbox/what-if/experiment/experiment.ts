@@ -27,6 +27,7 @@ import type { RecordedInput } from '../../simulation/recording.ts';
 import type { World } from '../../simulation/world.ts';
 import { Action } from './action.ts';
 import { circumstancesOf, heartbeatOf } from './circumstances.ts';
+import { dependenciesIn } from './dependencies.ts';
 import { runLines, type Shells } from './lines.ts';
 import { isEmpty, type Offering, offeringOf, without, withWithdrawals } from './withdrawals.ts';
 
@@ -336,8 +337,9 @@ export class Experiment {
     });
     const [{ error }, { outcome }] = [repetition, observer];
     const { leaderless = 0 } = outcome.figures;
+    const facts = { hit, hitsLeader, dependencies: dependenciesIn(trial.world, observer.snapshot) };
     return {
-      run: { ...outcome, ...(isElection && { figures: { leaderless } }), hit, hitsLeader, ...(error && { error }) },
+      run: { ...outcome, ...(isElection && { figures: { leaderless } }), ...facts, ...(error && { error }) },
       gone: without(this.#offering, offeringOf(led)),
     };
   }

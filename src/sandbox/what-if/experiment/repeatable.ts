@@ -27,7 +27,7 @@ export function repeatableActions(travel: TimeTravel): Repeatable[] {
   const actions = indexedActions(branch).filter(({ firstInput }) => firstInput < position.inputs);
   const found: (Omit<Repeatable, 'overlaps'> & { followsFault: boolean })[] = [];
   let previous: { at: Micros; isFault: boolean } | null = null;
-  for (const [index, { action, firstInput }] of actions.entries()) {
+  for (const [index, { action, after, firstInput }] of actions.entries()) {
     const own = inputs.slice(firstInput, actions[index + 1]?.firstInput ?? position.inputs);
     const changes = own.filter(isChange);
     if (!changes.some(isWorthRepeating)) continue;
@@ -39,6 +39,7 @@ export function repeatableActions(travel: TimeTravel): Repeatable[] {
     found.push({
       subject: { is: 'history', from: joined?.subject.from ?? from, to },
       actions: [...(joined?.actions ?? []), action],
+      after: joined?.after ?? after,
       at: joined?.at ?? first.at,
       until: last.at,
       effects: [...new Set([...(joined?.effects ?? []), ...changes.flatMap((input) => effectOf(input) ?? [])])],

@@ -17,6 +17,8 @@ export interface Contrast {
   row: { title: string; cells: readonly [usual: string, changed: string] };
   /** By how much it differs, from 0 to 1. With 0, it never makes a trade-off. */
   size: number;
+  /** It makes a trade-off of any gain, even a graver one. */
+  isCostly?: boolean;
   measure?: Measure;
   /** Says whether a run has this harm. */
   happens?(run: Run): boolean;

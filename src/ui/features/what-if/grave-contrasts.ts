@@ -84,7 +84,7 @@ function contrast<Found>(grave: GraveHarm<Found>, sides: Sides): Contrast[] {
       harm: grave.harm,
       is,
       claim: claim.filter(Boolean).join(' '),
-      reason: cured ? grave.cureReason?.(cured) || (reason && t`Why it went wrong: ${reason}`) : reason,
+      reason: cured ? grave.cureReason?.(cured) || (reason && t`Without the change: ${reason}`) : reason,
       ...(grave.service !== undefined && { service: grave.service }),
       ...(grave.measure && { measure: grave.measure }),
       row: { title: grave.title, cells: [cell(usual), cell(changed)] },

@@ -1,7 +1,8 @@
 /** Compares the harms that pass: failed requests and outages, and then times. Only a clear difference counts. */
 import { plural, t } from '@lingui/core/macro';
-import { type Difference, isMoreFrequent } from '../../../diagnosis/what-if/differences.ts';
+import { type Difference, isClearlyApart, isMoreFrequent } from '../../../diagnosis/what-if/differences.ts';
 import { shortList } from '../../../diagnosis/words/wording.ts';
+import { medianIndex } from '../../../lib/statistics.ts';
 import type { Measure } from '../../../protocol/outcome.ts';
 import type { Run, Variant } from '../../../protocol/what-if.ts';
 import { figureText, measureTitle, nodesIn, roughly } from './answer-words.ts';
@@ -16,13 +17,15 @@ export function lesserContrasts(unchanged: Variant, changed: Variant, difference
       .filter((one) => one.measure === measure && Number.isFinite(one.before + one.after))
       .filter(({ isLess, before, after }) => before !== after && isLess === after < before)
       .map((difference) => measured(difference, unchanged, changed));
+  const stops = outages(unchanged, changed);
   return [
     ...of('failedRequests'),
-    ...outages(unchanged, changed),
+    ...stops,
     ...of('falseAlarms'),
     ...dips(unchanged, changed),
     ...of('leaderless'),
     ...of('recovered'),
+    ...depths(unchanged, changed).filter(({ service }) => !stops.some((one) => one.service === service)),
   ];
 }
 
@@ -144,4 +147,46 @@ function dips(unchanged: Variant, changed: Variant): Contrast[] {
       happens,
     },
   ];
+}
+
+/** A dip is much deeper if it takes twice the tasks, and this share of all of them more. */
+const DEEPER_BY = 0.3;
+
+/** The fewest running tasks, which neither a time nor the end of a run shows. */
+function depths(unchanged: Variant, changed: Variant): Contrast[] {
+  const services = new Set([...unchanged.runs, ...changed.runs].flatMap((run) => run.dips.map((dip) => dip.service)));
+  return [...services].flatMap((service): Contrast | [] => {
+    const dipIn = (run: Run) => run.dips.find((one) => one.service === service);
+    const depthOf = (run: Run): number => {
+      const dip = dipIn(run);
+      return dip ? 1 - dip.running / dip.desired : 0;
+    };
+    const [before, after] = [unchanged.runs.map(depthOf), changed.runs.map(depthOf)];
+    const [usual, other] = [unchanged.runs[medianIndex(before)]!, changed.runs[medianIndex(after)]!];
+    const shift = depthOf(other) - depthOf(usual);
+    if (Math.abs(shift) < DEEPER_BY || !isClearlyApart(before, after)) return [];
+    const [isWorse, deeper] = [shift > 0, shift > 0 ? other : usual];
+    // A service that stays at its lowest point has a grave harm, which says so.
+    if (deeper.short.some((one) => one.service === service && one.running <= dipIn(deeper)!.running)) return [];
+    const cell = (run: Run): string => {
+      const dip = dipIn(run);
+      if (!dip) return t`all`;
+      const { running, desired } = dip;
+      return t`${running} of ${desired}`;
+    };
+    const [was, is] = [cell(usual), cell(other)];
+    const fall = dipIn(usual)
+      ? t`${service} would fall to ${is} tasks for a while, instead of ${was}.`
+      : t`${service} would fall to ${is} tasks for a while.`;
+    return {
+      harm: 'time',
+      is: isWorse ? 'worse' : 'better',
+      claim: isWorse ? fall : t`${service} would not fall to ${was} tasks.`,
+      reason: '',
+      service,
+      row: { title: t`Fewest running tasks of ${service}`, cells: [was, is] },
+      size: Math.abs(shift),
+      isCostly: isWorse,
+    };
+  });
 }

@@ -1,15 +1,32 @@
 /** Carries out a change in the user's own cluster. */
+import { t } from '@lingui/core/macro';
 import { quoteForReading } from '../../../lib/text/quoting.ts';
 import { readFault } from '../../../protocol/fault-syntax.ts';
-import { type Effect, runEffect } from '../../actions/effects.ts';
+import { type Effect, reportRefusal, runEffect, shownTerminal } from '../../actions/effects.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { showTerminal } from '../../state/dock.ts';
+import { printNote } from '../../state/terminal-sessions.ts';
+import { call } from '../../state/worker-client.ts';
+import type { Rewind } from './rewind.ts';
 
 /** Each step waits for the one before it, as on the copies, and one that fails ends the change. */
-export async function makeChange(lines: readonly string[]): Promise<void> {
-  closeDialog();
-  showTerminal();
+export async function makeChange(lines: readonly string[], rewind: Rewind | null): Promise<void> {
+  try {
+    // The branch has to begin first, because time may go on as soon as the screen closes.
+    if (rewind) await call({ call: 'look', target: rewind, startsOver: true });
+  } catch (error) {
+    reportRefusal((error as Error).message);
+    return;
+  } finally {
+    closeDialog();
+    showTerminal();
+  }
+  if (rewind)
+    printNote(
+      shownTerminal(),
+      t`This new branch begins just before the action. Repeat it after the change to see the difference.`,
+    );
   const { sessionNumber } = useCluster.getState();
   for (const [index, effect] of effectsOf(lines).entries()) {
     const { exit } = await runEffect(effect, index > 0);

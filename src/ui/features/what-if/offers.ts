@@ -2,7 +2,6 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { spanText } from '../../../diagnosis/words/span-text.ts';
-import { majorityOf } from '../../../protocol/reachability.ts';
 import { commandToSet, durationValue, SETTINGS, type Setting } from '../../../protocol/settings.ts';
 import { type Circumstances, MAX_MANAGERS, type ServiceSettings } from '../../../protocol/what-if.ts';
 import { exportCommand } from '../../../stacks/recreate/export-command.ts';
@@ -135,13 +134,9 @@ function managersOffer(circumstances: Circumstances): Offer {
       typeof run.figures.leaderless === 'number'
         ? t`The first manager to time out starts the election. It needs the votes of a majority, the dead ones counted.`
         : t`A leader needs the votes of a majority of all managers, the dead ones included.`,
-    catchOf: (value) =>
-      spareOf(Number(value)) < spareOf(now) ? t`the swarm survives the loss of fewer managers.` : undefined,
     hasMattered: 'leaderless' in run.figures,
   };
 }
-
-const spareOf = (managers: number): number => managers - majorityOf(managers);
 
 /** The nodes that the action hits keep their role where they can, so that it stays the same action. */
 function managerLines(more: number, { nodes, hosts, targets, leader }: Circumstances): string[] {

@@ -4,6 +4,7 @@ import { Trans } from '@lingui/react/macro';
 import { ChartScatter, Play, Table2, TriangleAlert } from 'lucide-react';
 import { type JSX, useEffect, useState } from 'react';
 import { caveatsOf } from '../../../diagnosis/what-if/caveats.ts';
+import type { Repeatable } from '../../../protocol/repeatable.ts';
 import {
   type Answer,
   type Circumstances,
@@ -46,6 +47,7 @@ import { makeChange } from './make-change.ts';
 import { noteAnswer } from './note-answer.ts';
 import { type Offer, offersFor } from './offers.ts';
 import { ExportButtons, Footer, Header, Headline, Progress, SHEET, Word } from './parts.tsx';
+import { rewindFor } from './rewind.ts';
 import { Summary, typicalRuns } from './summary.tsx';
 import { ask, useWork, type Work } from './use-work.ts';
 import { type Verdict, verdictOf } from './verdict.ts';
@@ -58,9 +60,10 @@ interface Props {
   when: string;
   /** The menu of the other actions and ready questions. */
   others: readonly MenuSection[];
+  actions: readonly Repeatable[];
 }
 
-export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props): JSX.Element {
+export function QuestionPage({ inquiry, subject, when: ownWhen, others, actions }: Props): JSX.Element {
   const view = useCluster((state) => state.view);
   const [showsRuns, setShowsRuns] = useState(false);
   const own = useCircumstances(subject);
@@ -286,11 +289,7 @@ export function QuestionPage({ inquiry, subject, when: ownWhen, others }: Props)
               />
             )}
             {subject.is === 'history' && lines.length > 0 && timing === 'before' && !verdict.isHarmful && (
-              <Button
-                data-not-pictured
-                size="large"
-                onClick={() => void makeChange(lines)}
-              >{t`Make this change`}</Button>
+              <MakeButton lines={lines} question={question} answer={answer} actions={actions} />
             )}
             {watch && (
               <Button
@@ -387,6 +386,26 @@ function Status({
   if (work.state === 'failed') return <Headline isFailure text={t`This could not be tried.`} rest="" />;
   if (work.state === 'cancelled') return <Headline text={t`Cancelled.`} rest={t`An answer needs all runs.`} />;
   return <Headline text={t`Running…`} rest={about} />;
+}
+
+function MakeButton(props: {
+  lines: readonly string[];
+  question: Question;
+  answer: Answer;
+  actions: readonly Repeatable[];
+}): JSX.Element {
+  const snapshot = useCluster((state) => state.snapshot);
+  const rewind = rewindFor(props.question, props.answer, props.actions, snapshot);
+  return (
+    <Button
+      data-not-pictured
+      size="large"
+      tooltip={rewind ? t`It was tried before the action. What has happened since then stays in History.` : undefined}
+      onClick={() => void makeChange(props.lines, rewind)}
+    >
+      {rewind ? t`Rewind and make this change` : t`Make this change`}
+    </Button>
+  );
 }
 
 /** Offers to ask again with the fault on a host that runs the service that it has missed. */

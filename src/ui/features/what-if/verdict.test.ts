@@ -13,6 +13,8 @@ const HEALTHY: Run = {
   data: [],
   short: [],
   outages: {},
+  dips: [],
+  dependencies: [],
   managers: { reachable: 3, total: 3 },
   waited: {},
   decisions: [],
@@ -130,6 +132,22 @@ test('a grave harm that the change leaves alone is stated beside its gain', () =
     'Better: the tasks of web would be back about 12 s sooner.',
     'Either way, db would lose 3 rows.',
   ]);
+});
+
+const dip = (running: number): Partial<Run> => ({ dips: [{ service: 'web', running, desired: 6 }], wasShort: true });
+
+test.each([
+  [4, ['Better: the update of web would end about 15 s sooner.', '']],
+  [
+    2,
+    [
+      'A trade-off: the update of web would end about 15 s sooner.',
+      'The catch: web would fall to 2 of 6 tasks for a while, instead of 5 of 6.',
+    ],
+  ],
+])('a quicker update that leaves %i of 6 tasks', (running, lines) => {
+  const quicker = { ...UPDATE, ...dip(running), figures: { recovered: 12 } };
+  expect(linesOf(answerOf({ ...UPDATE, ...dip(5) }, () => quicker))).toEqual(lines);
 });
 
 test('one endless run does not switch off the floor of 3 %', () => {

@@ -13,6 +13,7 @@ import { type Contrast, isUsual, medianOf } from './contrast.ts';
 import { graveContrasts } from './grave-contrasts.ts';
 import { isCutOff, lesserContrasts } from './lesser-contrasts.ts';
 import { calledInVain } from './reasons.ts';
+import { risksOf } from './risks.ts';
 
 export interface Verdict {
   /** `open`: the runs do not settle it. `luck`: the question has no change. */
@@ -154,7 +155,8 @@ function weigh(all: readonly Contrast[], unchanged: Variant, changed: Variant, b
   const differing = all.filter(({ is }) => is !== 'even').sort((a, b) => order(a) - order(b));
   const shared = all.filter(({ is }) => is === 'even');
   const [main, ...others] = differing;
-  if (!main) return noDifference(shared, [...unchanged.runs, ...changed.runs], background);
+  const risks = risksOf(unchanged, changed);
+  if (!main) return noDifference(shared, [...unchanged.runs, ...changed.runs], catches(...risks, background.catch));
   const contrasts = [...differing, ...shared];
   const opposite = others.filter(({ is }) => is !== main.is);
   const rival = opposite.find((other) => isRival(other, main));
@@ -166,8 +168,9 @@ function weigh(all: readonly Contrast[], unchanged: Variant, changed: Variant, b
   const told = changed.losses.map(({ service }) => service);
   if (rival) {
     const [gain, price] = main.is === 'better' ? [main, rival] : [rival, main];
-    const [first, second] = [gain.claim, price.claim];
-    const rest = [t`The catch: ${second}`, price.reason || reason, either];
+    const first = gain.claim;
+    const prices = catches(price.claim, main.is === 'better' ? opposite[0]?.claim : undefined, ...risks);
+    const rest = prices.toSpliced(1, 0, price.reason).concat(price.reason ? '' : reason, either);
     return { is: 'trade-off', headline: t`A trade-off: ${first}`, rest, contrasts };
   }
   if (main.is === 'worse') {
@@ -182,18 +185,24 @@ function weigh(all: readonly Contrast[], unchanged: Variant, changed: Variant, b
     };
   }
   const services = shortList(moved);
-  const price = services
-    ? t`the new storage of ${services} starts empty, so copy the data first.`
-    : (contrary ?? background.catch);
+  const emptiness = services && t`the new storage of ${services} starts empty, so copy the data first.`;
+  const prices = catches(emptiness, contrary ?? background.catch, ...risks);
   const also =
     !isGrave(main.harm) && others.find(({ is, measure }) => is === 'better' && measure === 'recovered')?.claim;
-  const rest = [reason, also ? t`Also, ${also}` : '', price ? t`The catch: ${price}` : '', either];
+  const rest = [reason, also ? t`Also, ${also}` : '', ...prices, either];
   return { is: 'better', headline: better(claim), rest, contrasts, told: moved };
 }
+
+/** Makes a sentence of each price that there is. */
+const catches = (...prices: (string | undefined)[]): string[] =>
+  [...new Set(prices.flatMap((price) => price || []))].map((price, index) =>
+    index === 0 ? t`The catch: ${price}` : t`Also, ${price}`,
+  );
 
 /** Says whether a difference in the other direction weighs enough to make a trade-off. */
 function isRival(other: Contrast, main: Contrast): boolean {
   if (other.size === 0) return false;
+  if (other.isCostly) return true;
   if (!isGrave(main.harm)) return other.size > main.size;
   if (!isGrave(other.harm)) return false;
   // It is no gain that a database runs, or answers, with the wrong data.
@@ -201,13 +210,13 @@ function isRival(other: Contrast, main: Contrast): boolean {
   return !isHollow || other.measure === 'leaderless' || (other.service ?? main.service) !== main.service;
 }
 
-function noDifference(shared: Contrast[], runs: readonly Run[], { catch: price }: Background): Judgement {
+function noDifference(shared: Contrast[], runs: readonly Run[], prices: readonly string[]): Judgement {
   const [gravest] = shared;
   const rest = gravest
     ? [t`The change does not prevent that.`, gravest.reason]
     : [t`For this action, the change makes no difference that luck could not explain.`];
   const headline = same(gravest?.claim ?? recoveryText(runs));
-  return { is: 'same', headline, rest: [...rest, price ? t`The catch: ${price}` : ''], contrasts: shared };
+  return { is: 'same', headline, rest: [...rest, ...prices], contrasts: shared };
 }
 
 /** Says how runs without a grave harm end. It continues a sentence. */

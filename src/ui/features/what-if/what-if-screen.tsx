@@ -103,7 +103,7 @@ function Pages({ inquiry }: { inquiry: Inquiry }): JSX.Element {
     return <Beginning text={text} items={others.at(-1)!.items} />;
   }
   const asked = ready && !inquiry.setting ? { ...inquiry, setting: ready.setting, value: ready.value } : inquiry;
-  return <QuestionPage inquiry={asked} subject={subject} when={when} others={others} />;
+  return <QuestionPage inquiry={asked} subject={subject} when={when} others={others} actions={actions} />;
 }
 
 /** The history would give an exercise away. But a lesson's own experiment can be about the latest action. */
