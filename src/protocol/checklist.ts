@@ -31,12 +31,16 @@ export interface PromiseVerdict {
   /** The services on which it rests, and whose real programs did not run. */
   standIns: readonly string[];
   breach?: Breach;
+  /** It is judged once one of these services, by id, holds data. */
+  awaitsData?: readonly string[];
 }
 
 export interface Checklist {
   stack: string;
   /** The host that has the stack's files. */
   host: string;
+  /** The texts in their folder at the time of the test, by their paths from the home folder. */
+  project: Readonly<Record<string, string>>;
   /** In the order of `PROMISES`. */
   verdicts: readonly PromiseVerdict[];
 }

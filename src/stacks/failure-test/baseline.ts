@@ -14,6 +14,7 @@ import type { Start } from '../../protocol/start.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import { Observer } from '../../sandbox/observer/observer.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
+import { filesInContainers } from './container-files.ts';
 import { type Marker, writeMarkers, writtenMarkers } from './data-markers.ts';
 import { type Observation, STEP, watchPlan } from './plan-watch.ts';
 import { findRoutes, isBroken, type Route, works } from './routes.ts';
@@ -53,6 +54,8 @@ export interface Baseline extends TestSettings {
   /** The routes that fail or may fail, which the first experiment investigates. */
   suspect: readonly Route[];
   markers: readonly Marker[];
+  /** What the user's own programs have written outside every mount, by service id. Only the checklist looks. */
+  looseFiles: ReadonlyMap<string, readonly string[]>;
 }
 
 /** A port that does not answer at first is tried again after this time. */
@@ -99,9 +102,12 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
   const hasNetworkFault = diagnose(world, snapshot).findings.some(
     ({ code }) => TRAITS[code].category === 'firewall' || TRAITS[code].category === 'link',
   );
+  const copy = trial.freeze();
+  const hasOwnCode = isChecklist && services.some(({ isOwnCode }) => isOwnCode);
   return {
     ...settings,
-    copy: trial.freeze(),
+    copy,
+    looseFiles: hasOwnCode ? await filesInContainers(copy(), Object.values(files)) : new Map(),
     unmarkedCopy,
     ignored,
     snapshot,

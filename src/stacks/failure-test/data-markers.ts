@@ -46,7 +46,7 @@ const SYSTEM_PATH =
   /^\/($|(dev|etc|proc|sys|run|boot|lib|bin|sbin|usr(?!\/(local|share|src))|var\/(run|log|lib\/docker))(\/|$))/;
 
 /** A program can do without what it finds in these folders of its container. */
-const DISPOSABLE = /(^|[/._-])(logs?|cache|te?mp|run)(\/|$)/;
+export const DISPOSABLE = /(^|[/._-])(logs?|cache|te?mp|run)(\/|$)/;
 /** A host folder that is mounted there is read, and not written. */
 const SETTINGS =
   /^\/(usr\/local\/)?etc\/|\/(docker-entrypoint[^/]*|conf(\.d)?|ssl|scripts|nginx\/html|provisioning|dashboards)(\/|$)/;

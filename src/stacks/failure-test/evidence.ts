@@ -6,6 +6,7 @@ import type { Failure } from '../../protocol/failure-test.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import type { Baseline } from './baseline.ts';
 import type { LostMarker } from './data-markers.ts';
+import type { Exit } from './failures/exits.ts';
 import type { Plan } from './plan.ts';
 import type { Observation } from './plan-watch.ts';
 import type { Subject } from './subjects.ts';
@@ -19,6 +20,7 @@ export interface Evidence extends Observation {
   /** Computed on demand, because it reads the whole trace. */
   findings(): readonly Finding[];
   loggedError(serviceId: string): string | undefined;
+  lastExit(serviceId: string): Exit | undefined;
 }
 
 export type Explanation = Pick<Failure, 'cause' | 'finding'> & Prevention;

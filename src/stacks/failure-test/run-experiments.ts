@@ -13,6 +13,7 @@ import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import type { Baseline } from './baseline.ts';
 import { missingMarkers } from './data-markers.ts';
 import type { Evidence } from './evidence.ts';
+import { lastExit } from './failures/exits.ts';
 import { failuresOf } from './failures/failures.ts';
 import { loggedError } from './failures/own-errors.ts';
 import type { Plan } from './plan.ts';
@@ -91,6 +92,7 @@ async function runRound(plans: readonly Plan[], baseline: Baseline, outcomes: Ma
         writerPairs: writers.pairs.filter(([{ serviceId }]) => judges(serviceId)),
         lostMarkers: missingMarkers(trial, own, (id) => baseline.subjects.get(id)?.cluster?.serviceIds),
         findings: () => diagnose(world, snapshot).findings,
+        lastExit: (serviceId) => lastExit(world, serviceId),
         loggedError: (serviceId) => loggedError(trial, serviceId),
       };
       const experiment = experimentOf(evidence, earlier.now);

@@ -1,10 +1,11 @@
 /** Keeps the checklist up to date while its row is shown, and carries out its buttons. The test runs in the worker. */
 import { t } from '@lingui/core/macro';
-import type { PromiseId, Remedy } from '../../protocol/checklist.ts';
+import type { Checklist, PromiseId, Remedy } from '../../protocol/checklist.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { homePath } from '../../protocol/host-files.ts';
 import {
   endChecklistRun,
+  isSameText,
   noteRemedies,
   resetChecklist,
   setChecklistError,
@@ -14,6 +15,7 @@ import {
 import { type ClusterState, eventsShown, onNewSession, useCluster } from '../state/cluster-store.ts';
 import { call, onMessage } from '../state/worker-client.ts';
 import { chooseFile, nameIn, openWorkspace, replaceText, textOf, useWorkspace } from '../state/workspace.ts';
+import { type FailedRequest, failedRequest, isCalm, withFailedRequest } from './failed-request.ts';
 import { buildAndDeploy } from './project.ts';
 import { withChecklistError } from './watch-breach.ts';
 
@@ -24,6 +26,8 @@ const CHANGES = /^(service\.(created|updated|removed)|node\.(joined|removed|role
 /** Identifies the latest run, so that the answers to earlier ones are dropped. */
 let ticket = 0;
 let tested: { deployedAt: Micros | undefined; at: Micros } | null = null;
+/** What is known of the deployed version, which outlasts a further test of it. */
+let deployed: { project?: Checklist['project']; failed?: FailedRequest | null; filled?: string } = {};
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 function isOutdated(state: ClusterState): boolean {
@@ -33,14 +37,44 @@ function isOutdated(state: ClusterState): boolean {
   const { watched } = useChecklist.getState();
   if (watched && (watched.branch ?? branch) === branch) return false;
   const { at } = tested;
+  if (hasGainedData(state)) return true;
   const isUndone = actions.jumps > 0 && (time.newest ?? snapshot!.now) < at;
   return isUndone || (eventsShown(state).findLast((event) => event.at <= at || CHANGES.test(event.kind))?.at ?? 0) > at;
+}
+
+function hasGainedData({ snapshot }: ClusterState): boolean {
+  const awaited = useChecklist.getState().checklist?.verdicts.find(({ awaitsData }) => awaitsData)?.awaitsData;
+  if (!awaited || !snapshot || snapshot.now <= tested!.at) return false;
+  const holdsData = (task: string): boolean =>
+    snapshot.machines.some(({ containers }) => containers.some(({ taskId, holds }) => taskId === task && holds?.count));
+  // A test of data that was there before would come to the same result again.
+  const key = snapshot.tasks.find(
+    ({ id, serviceId, desiredState }) =>
+      desiredState === 'running' && awaited.includes(serviceId ?? '') && holdsData(id),
+  )?.id;
+  if (!key || key === deployed.filled || !isCalm(snapshot, snapshot.now)) return false;
+  deployed.filled = key;
+  return true;
+}
+
+function show(checklist: Checklist): void {
+  deployed.project ??= checklist.project;
+  showVerdicts(withFailedRequest({ ...checklist, project: deployed.project }, deployed.failed ?? null));
+}
+
+function noteFailedRequest({ snapshot, branch }: ClusterState): void {
+  const { checklist, watched } = useChecklist.getState();
+  if (deployed.failed || watched?.branch === branch) return;
+  deployed.failed = failedRequest(snapshot!);
+  if (deployed.failed && checklist) show(checklist);
 }
 
 /** Tests the stack now, and again after each change to it. Returns a function that stops that. */
 export function keepChecking(): () => void {
   const check = (state: ClusterState): void => {
-    if (!state.snapshot || !isOutdated(state)) return;
+    if (!state.snapshot) return;
+    if (!isOutdated(state)) return noteFailedRequest(state);
+    if (tested?.deployedAt !== state.snapshot.commands?.file?.at) deployed = {};
     tested = { deployedAt: state.snapshot.commands?.file?.at, at: state.snapshot.now };
     const mine = ++ticket;
     resetChecklist(true);
@@ -54,7 +88,7 @@ export function keepChecking(): () => void {
 async function run(mine: number): Promise<void> {
   try {
     const { checklist } = await call({ call: 'checklist', ticket: mine });
-    if (mine === ticket && checklist) showVerdicts(checklist);
+    if (mine === ticket && checklist) show(checklist);
   } catch (error) {
     if (mine === ticket) setChecklistError((error as Error).message);
   }
@@ -73,8 +107,6 @@ export async function findRemedies(promise: PromiseId): Promise<void> {
   if (mine === ticket && found) noteRemedies(promise, found);
 }
 
-const withPlainBreaks = (text: string): string => text.replace(/\r\n?/g, '\n');
-
 /** Puts the change into the editor, where Undo takes it back, and deploys it. */
 export const applyRemedy = ({ files: { before, after }, commands }: Remedy): Promise<void> =>
   withChecklistError(async () => {
@@ -86,7 +118,7 @@ export const applyRemedy = ({ files: { before, after }, commands }: Remedy): Pro
     const workspace = useWorkspace.getState();
     const edits = Object.keys(after).map((file) => {
       const name = nameIn(workspace.folder, homePath(file));
-      if (name === null || withPlainBreaks(textOf(workspace, name)) !== withPlainBreaks(before[file]!))
+      if (name === null || !isSameText(textOf(workspace, name), before[file]!))
         throw new Error(t`You have edited ${file} since the test. Deploy it first, or type this change yourself.`);
       return [name, after[file]!] as const;
     });
@@ -96,7 +128,7 @@ export const applyRemedy = ({ files: { before, after }, commands }: Remedy): Pro
   });
 
 onMessage('checklist-progress', (message) => {
-  if (message.ticket === ticket) showVerdicts(message.checklist);
+  if (message.ticket === ticket) show(message.checklist);
 });
 
 onMessage('remedies-progress', ({ ticket: theirs, promise, remedies }) => {

@@ -8,6 +8,8 @@ import {
   type Remedies,
 } from '../../protocol/checklist.ts';
 import type { Micros } from '../../protocol/events.ts';
+import { homePath } from '../../protocol/host-files.ts';
+import { nameIn, textOf, useWorkspace, type WorkspaceState } from './workspace.ts';
 
 /** What the caption says about the checklist. */
 export interface Announcement {
@@ -46,6 +48,26 @@ export const shownVerdict = ({ checklist, chosen }: ChecklistState): PromiseVerd
 
 export const resetChecklist = (isRunning: boolean): void => set({ ...EMPTY, isRunning });
 export const showVerdicts = (checklist: Checklist): void => set({ checklist });
+
+/** Returns a file of the tested project that the editor now has with another text. */
+function editedFile({ checklist }: ChecklistState, workspace: WorkspaceState): string | undefined {
+  if (checklist?.host !== workspace.host) return undefined;
+  return Object.entries(checklist.project).flatMap(([file, text]) => {
+    const name = nameIn(workspace.folder, homePath(file));
+    return name !== null && Object.hasOwn(workspace.files, name) && !isSameText(textOf(workspace, name), text)
+      ? name
+      : [];
+  })[0];
+}
+
+export const isSameText = (a: string, b: string): boolean =>
+  a === b || a.replace(/\r\n?/g, '\n') === b.replace(/\r\n?/g, '\n');
+
+export function useEditedFile(): string | undefined {
+  const state = useChecklist();
+  return useWorkspace((workspace) => editedFile(state, workspace));
+}
+
 export const endChecklistRun = (): void => set({ isRunning: false });
 export const setChecklistError = (error: string): void => set({ error });
 export const choosePromise = (chosen: PromiseId): void => set({ chosen, error: '' });

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { FindingFigures, RequestEnd } from '../../../protocol/finding.ts';
+import { loopbackAdvice } from '../../words/findings/task-words.ts';
 import { type FindingTextBuilder, sentences } from '../../words/findings/words.ts';
 import { addressName, containerTitle, staleAddressText } from '../../words/names.ts';
 import { dropDetailText, dropReasonText } from '../../words/reasons.ts';
@@ -116,7 +117,8 @@ function refusalText(refusal: ContainerRefusal): string {
 }
 
 function remedyOf({ is }: RequestEnd): string | null {
-  return is === 'loopback' || is === 'name-apart' || is === 'default-bridge'
+  if (is === 'loopback') return loopbackAdvice();
+  return is === 'name-apart' || is === 'default-bridge'
     ? t`Attach both to a network that you have created, and call the other by its name. Services need an overlay network.`
     : null;
 }

@@ -17,6 +17,9 @@ const CALLS_ITSELF = /^(?=.*(ECONNREFUSED|connection refused|can't connect to))(
 /** The exit code after SIGKILL. */
 const KILLED = 137;
 
+export const loopbackAdvice = (): string =>
+  t`Run the other program as a service or container of its own, on the same network, and call it by its name.`;
+
 export function exitText({ task, node, exitCode }: Pick<ExitFigures, 'task' | 'node' | 'exitCode'>): string {
   if (exitCode === null || !node) return t`${task} has ended.`;
   if (exitCode === KILLED && !isIntroduced('exit-code')) return t`${task} on ${node} was killed.`;
@@ -43,7 +46,7 @@ export function exitExplanation({ reason, log, node, error: message }: ExitFigur
         return {
           cause: t`In a container, localhost is that container itself, where nothing listens on that port.`,
           details: t`Its log says: “${log}”`,
-          remedy: t`Attach both to a network that you have created, and call the other by its name. Services need an overlay network.`,
+          remedy: loopbackAdvice(),
         };
       const error = errorText(message);
       const causeWithoutLog = (): string =>

@@ -26,9 +26,11 @@ test('the starter breaks three promises, and its remedies lead to all five', SLO
   await stack.apply(shared);
   const { applied, checklist } = await stack.follow();
   expect(applied).toEqual(['Add a health check', 'Roll back on failure']);
-  expect(statesOf(checklist)).toEqual(ALL_KEPT);
-
+  expect(checklist.verdicts[2]).toMatchObject({ state: 'untested', note: expect.stringMatching(/^db holds nothing/) });
+  expect((await stack.run('cat stack.yml')).match(/failure_action: rollback/g), 'also for db').toHaveLength(2);
   await stack.run('curl -s -d text=tea localhost:8080');
+  expect(statesOf(await stack.check())).toEqual(ALL_KEPT);
+
   const node = (await stack.run('docker service ps -f desired-state=running --format {{.Node}} notes_db')).trim();
   await stack.swarm.fault('power-off', node);
   await stack.swarm.time.advance(90);
@@ -60,15 +62,15 @@ const count = () => db.incr('visits');`,
     base: 'node:22-alpine',
     client: 'pg',
     code: `const db = new (require('pg').Pool)({ host: 'db', user: 'postgres', password: 'x' });
-const count = async () => (await db.query('SELECT 1 AS n')).rows[0].n;`,
+const count = () => db.query('CREATE TABLE IF NOT EXISTS v (n INT)').then(() => db.query('INSERT INTO v VALUES (1)'));`,
     db: 'image: postgres:17\n    environment: { POSTGRES_PASSWORD: x }',
   },
   MySQL: {
     base: 'node:26',
     client: 'mysql2',
-    code: `const db = require('mysql2/promise').createPool({ host: 'db', user: 'root', password: 'x' });
-const count = async () => (await db.query('SELECT 1 AS n'))[0][0].n;`,
-    db: 'image: mysql:8.4\n    environment: { MYSQL_ROOT_PASSWORD: x }\n    volumes:\n      - { type: volume, source: data, target: /var/lib/mysql }\nvolumes:\n  data:',
+    code: `const db = require('mysql2/promise').createPool({ host: 'db', user: 'root', password: 'x', database: 'own' });
+const count = () => db.query('CREATE TABLE IF NOT EXISTS v (n INT)').then(() => db.query('INSERT INTO v VALUES (1)'));`,
+    db: 'image: mysql:8.4\n    environment: { MYSQL_ROOT_PASSWORD: x, MYSQL_DATABASE: own }\n    volumes:\n      - { type: volume, source: data, target: /var/lib/mysql }\nvolumes:\n  data:',
   },
 };
 
@@ -83,8 +85,9 @@ test.each(Object.keys(OWN))('an own application with %s reaches all five', LONG,
   const prepare = `docker service create -q --name registry -p 5000:5000 registry:3 && cd own && export TAG=1 &&
     docker build -q -t 127.0.0.1:5000/own:1 . && docker push -q 127.0.0.1:5000/own:1`;
   const stack = await CheckedStack.open('3+2', files, prepare, 'docker stack deploy -c stack.yml own');
-  const { applied, checklist } = await stack.follow();
-  expect(statesOf(checklist)).toEqual(ALL_KEPT);
+  const { applied } = await stack.follow();
+  await stack.run('curl -s localhost');
+  expect(statesOf(await stack.check())).toEqual(ALL_KEPT);
   expect(applied).toEqual(expect.arrayContaining(['Store the images on NFS', 'Store it on NFS']));
   if (name === 'Redis') expect(await stack.run('cat stack.yml')).toContain('--appendonly yes');
 });
@@ -93,6 +96,7 @@ test('a stack file alone reaches all that it allows', SLOW, async () => {
   const stack = await typed('services:\n  web:\n    image: nginx:1.27\n    ports: ["80:80"]\n');
   expect(statesOf(await stack.check())).toEqual(['kept', 'kept', 'untested', 'broken', 'broken']);
   expect(statesOf((await stack.follow()).checklist)).toEqual(['kept', 'kept', 'untested', 'kept', 'kept']);
+  expect(await stack.run('cat s.yml')).toContain('curl -fso');
 });
 
 test('a rollback must also catch a version that crashes, and a stand-in is named', SLOW, async () => {
@@ -108,6 +112,64 @@ test('a rollback must also catch a version that crashes, and a stand-in is named
   expect(verdicts[4].breach).toMatchObject({ experiment: 'broken-release:shop_web@crash' });
   const { found } = await stack.port.call({ call: 'promise-remedies', promise: 'rollback' });
   expect(found.remedies[0].changes[0].diff).toContain('monitor: 30s');
+});
+
+const OWN_STACK = `services:
+  web:
+    image: 127.0.0.1:5000/notes:v1
+    ports: ["80:3000"]
+    deploy:
+      update_config: { failure_action: rollback }
+`;
+const ownProgram = (code, more = '') => {
+  const files = {
+    'notes/Dockerfile':
+      'FROM node:26-alpine\nWORKDIR /app\nRUN npm install redis\nCOPY app.js .\nCMD ["node", "app.js"]\n',
+    'notes/app.js': `${code}\nrequire('http').createServer((_, response) => response.end(String(visit()))).listen(3000);\n`,
+    'notes/stack.yml': OWN_STACK + more,
+  };
+  return CheckedStack.open('my-app', files, BUILD_NOTES, DEPLOY_NOTES);
+};
+
+test('a file that the program writes into its container is lost data', SLOW, async () => {
+  const stack = await ownProgram("\nconst visit = () => require('fs').appendFileSync('visitors.txt', 'one');");
+  expect((await stack.check()).verdicts[2].breach).toMatchObject({
+    lead: 'Every new task of web starts without /app/visitors.txt.',
+    place: { file: 'notes/app.js', line: 2 },
+  });
+});
+
+test('a version that was rolled back is explained by its exception, or by its health check', SLOW, async () => {
+  const stack = await ownProgram('const visit = () => 1;');
+  await stack.swarm.time.advance(30);
+  await stack.run(`cp app.js good && sed -i '1a titel;' app.js && ${BUILD_NOTES} && ${DEPLOY_NOTES}`);
+  await stack.swarm.time.advance(60);
+  expect(goalOf(await stack.check()).breach).toMatchObject({
+    cause: expect.stringContaining('ReferenceError: titel is not defined'),
+    place: { file: 'notes/app.js', line: 2 },
+  });
+  await stack.write({
+    'notes/stack.yml': `${OWN_STACK}    healthcheck: { test: curl -f localhost:3000, interval: 2s }\n`,
+  });
+  await stack.run(`cp good app.js && ${BUILD_NOTES} && ${DEPLOY_NOTES}`);
+  expect(goalOf(await stack.check()).breach).toMatchObject({
+    cause: expect.stringMatching(/health check fails.*curl: not found/),
+    place: { file: 'notes/stack.yml', line: 7 },
+  });
+});
+
+test("a client's unhandled error is named with its line", LONG, async () => {
+  const code =
+    "const db = require('redis').createClient({ url: 'redis://db' });\ndb.connect();\nconst visit = () => 1;";
+  const stack = await ownProgram(code, '  db:\n    image: redis:7\n');
+  for (const update of ['--update-monitor 90s notes_web', 'notes_db']) {
+    await stack.swarm.time.advance(30);
+    await stack.run(`docker service update -d --force ${update}`);
+  }
+  expect(goalOf(await stack.check()).breach).toMatchObject({
+    cause: expect.stringContaining('`error` event'),
+    place: { file: 'notes/app.js', line: 1 },
+  });
 });
 
 test('nothing else is promised while the stack does not answer', async () => {

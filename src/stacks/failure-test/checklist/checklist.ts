@@ -21,13 +21,14 @@ export interface JudgedStack {
 /** `onChecklist` gets the verdicts after each experiment. Throws `CallError` and `Cancelled`. */
 export async function judgeStack(order: TestOrder, onChecklist: (checklist: Checklist) => void): Promise<JudgedStack> {
   const baseline = await beginTest(order, true);
-  const { stack, host } = baseline.source!;
+  const { stack, host, project } = baseline.source!;
   // The promises are judged in their order, so that the goal is known early.
   const rank = ({ kind }: Plan): number => PROMISES.indexOf(promiseOfKind(kind));
   const plans = plansFor(baseline).sort((a, b) => rank(a) - rank(b));
   const checklistOf = (ran: readonly Experiment[]): Checklist => ({
     stack,
     host,
+    project,
     verdicts: verdictsOf(plans, ran, baseline),
   });
   const ran: Experiment[] = [];

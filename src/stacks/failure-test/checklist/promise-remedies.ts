@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { duration } from '../../../diagnosis/words/wording.ts';
 import type { Breach, Remedies, Remedy } from '../../../protocol/checklist.ts';
+import type { Failure } from '../../../protocol/failure-test.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import { lacksLog } from '../failures/data.ts';
 import { at, type Option, type Patient, stopFirst, together } from '../remedies/change.ts';
@@ -27,18 +28,26 @@ export async function remediesFor(
   onRemedies: (remedies: readonly Remedy[]) => void,
 ): Promise<Remedies> {
   const { baseline, ran } = context;
-  const subject = [...baseline.subjects.values()].find((one) => one.service.name === service);
-  const patient = subject?.live[0] && { ...subject, baseline, home: homesOf(baseline).get(subject.id) };
-  const treatments = (patient ? alternativesFor(id, patient) : [])
-    .map((options): Treatment => ({ service, changes: options.filter((one) => one !== false) }))
-    .filter(({ changes }) => changes.length > 0);
+  const treatmentsOf = (name: string): Treatment[] => {
+    const subject = [...baseline.subjects.values()].find((one) => one.service.name === name);
+    const patient = subject?.live[0] && { ...subject, baseline, home: homesOf(baseline).get(subject.id) };
+    return (patient ? alternativesFor(id, patient) : [])
+      .map((options): Treatment => ({ service: name, changes: options.filter((one) => one !== false) }))
+      .filter(({ changes }) => changes.length > 0);
+  };
+  const treatments = treatmentsOf(service);
   const obstacle = treatments.length > 0 ? await whyChangesCannotBeTried(context) : '';
   if (obstacle !== null) return { remedies: [], whyNone: obstacle };
-  const shows = ran.filter(({ failures }) => failures.some((one) => one.problem === id && one.service === service));
+  // Every service needs the same setting to roll back, so one change has them all.
+  const counts = (one: Failure): boolean => one.problem === id && (one.service === service || id === 'no-rollback');
+  const shows = ran.filter(({ failures }) => failures.some(counts));
+  const affected = new Set(shows.flatMap(({ failures }) => failures.filter(counts).map((one) => one.service)));
+  const fellows = [...affected].filter((name) => name !== service);
   const remedies: Remedy[] = [];
   for (const treatment of treatments) {
-    const cure = await findFix({ id, experiments: shows.map((one) => one.id) }, [treatment], context);
-    if (!cure) continue;
+    const others = fellows.flatMap(treatmentsOf);
+    const cure = await findFix({ id, experiments: shows.map((one) => one.id) }, [treatment, ...others], context);
+    if (!cure?.fix?.services.includes(service)) continue;
     const { words, edits, label = t`Change the file`, commands = [], ...change } = treatment.changes[0]!;
     const { price, changes } = cure.fix!;
     const [cost, time] = [change.summary ?? price[0] ?? '', duration(cure.recoverySeconds ?? 0)];
@@ -56,6 +65,9 @@ export async function remediesFor(
 /** Returns the alternatives. The changes of each are tried in turn, until one passes. */
 function alternativesFor(problem: ProblemId, one: Patient): Option[][] {
   if (one.service.stack !== one.baseline.source?.stack) return [[sharedRegistry(one)]];
+  const hasMarker = one.baseline.markers.some(({ serviceId }) => serviceId === one.id);
+  // Only the program can be told to write elsewhere.
+  if (problem === 'data-outside-mount' && !hasMarker) return [];
   const usual = changesFor(problem, one);
   const isPinned = one.service.constraints?.some((constraint) => PIN.test(constraint)) ?? false;
   const shared = together(

@@ -28,7 +28,9 @@ function promiseOf({ experiment, failure }: Case, baseline: Baseline): PromiseId
   // A service that is meant to end has promised nothing.
   if (failure.problem === 'runs-once') return null;
   if (harmsData(failure)) return isOfRegistry(failure, baseline) ? 'survives' : 'data';
-  return failure.problem === 'members-stop-together' ? 'updates' : promiseOfKind(experiment.kind);
+  return failure.problem === 'members-stop-together' || failure.problem === 'update-stuck'
+    ? 'updates'
+    : promiseOfKind(experiment.kind);
 }
 
 /** `plans` are all that will run. An acceptance in the file keeps no promise. */
@@ -44,12 +46,19 @@ export function verdictsOf(plans: readonly Plan[], ran: readonly Experiment[], b
     // Any experiment can lose data.
     const isOpen = waiting.some(({ kind }) => id === 'data' || promiseOfKind(kind) === id);
     // A failure that is known from the start gives way to one that can be watched.
-    const first = own.find(({ experiment }) => experiment.kind !== 'start') ?? (isOpen ? undefined : own[0]);
+    const watchable = own.find(({ experiment }) => experiment.kind !== 'start' || id === 'updates');
+    const first = watchable ?? (isOpen ? undefined : own[0]);
     if (first) {
       const breach = breachOf(rootOf(first), id, baseline);
       return { id, state: 'broken', note: breach.lead, standIns, breach };
     }
     if (isOpen) return { id, state: 'waiting', note: '', standIns };
+    const empty = id === 'data' ? emptyStores(baseline) : [];
+    if (empty.length > 0) {
+      const names = namesOf(empty);
+      const note = t`${names} holds nothing yet. Store something through your application, for example in the Browser.`;
+      return { id, state: 'untested', note, standIns: [], awaitsData: empty.map((one) => one.id) };
+    }
     const gap = whyUntested(id, plans, baseline);
     return gap
       ? { id, state: 'untested', note: gap, standIns: [] }
@@ -59,7 +68,8 @@ export function verdictsOf(plans: readonly Plan[], ran: readonly Experiment[], b
 
 /** Requests that fail after data is lost, such as a table or an image, are cured with that loss. */
 function rootOf({ experiment, failure }: Case): Case {
-  const isEffect = failure.is === 'requests-failing' || failure.problem === 'not-running';
+  const isInCode = /\.[cm]?js$/.test(failure.place?.file ?? '');
+  const isEffect = !isInCode && (failure.is === 'requests-failing' || failure.problem === 'not-running');
   return { experiment, failure: (isEffect && experiment.failures.find(harmsData)) || failure };
 }
 
@@ -83,7 +93,7 @@ function leadOf({ experiment, failure }: Case, promise: PromiseId, baseline: Bas
     return isNodeLost ? t`If ${node} fails, ${name} loses its data.` : t`A new task of ${name} lacks its data.`;
   if (failure.problem === 'update-loses-requests') return t`Visitors get errors while ${name} is updated.`;
   if (promise === 'rollback') return t`A bad version of ${name} is not rolled back.`;
-  return isNodeLost ? t`${name} does not survive the loss of ${node}.` : null;
+  return isNodeLost && promise === 'survives' ? t`${name} does not survive the loss of ${node}.` : null;
 }
 
 const namesOf = (subjects: readonly Pick<Subject, 'name'>[]): string => shortList(subjects.map(({ name }) => name));
@@ -96,8 +106,17 @@ function standInsOf(id: PromiseId, { services }: Baseline): string[] {
       standIn ||
       ownPage !== undefined ||
       (behaviour.response ?? behaviour.status ?? behaviour.ports ?? behaviour.calls) !== undefined;
-    return isImitated && !(store && (id === 'data' || id === 'rollback')) ? name : [];
+    return isImitated && !(store && id === 'data') ? name : [];
   });
+}
+
+/** Returns the databases, if the user's own program has yet to store anything in any of them. */
+function emptyStores({ services, markers }: Baseline): Subject[] {
+  const stores = services.filter(
+    ({ id, store, live }) => store && !live[0]!.container.standIn && markers.some(({ serviceId }) => serviceId === id),
+  );
+  const isEmpty = stores.every(({ live }) => live.every(({ container }) => !container.holds?.count));
+  return isEmpty && services.some(({ isOwnCode }) => isOwnCode) ? stores : [];
 }
 
 function whyUntested(id: PromiseId, plans: readonly Plan[], { routes, services, markers }: Baseline): string | null {
@@ -106,7 +125,7 @@ function whyUntested(id: PromiseId, plans: readonly Plan[], { routes, services, 
   if (id === 'updates' && !programs.some((one) => isReached(one.id, routes)))
     return t`No request reaches a program that could be updated.`;
   if (id === 'rollback' && plans.every(({ kind }) => kind !== 'broken-release'))
-    return t`A database is not rolled back, because a newer version may have changed its files.`;
+    return t`No service is meant to keep running.`;
   if (id === 'data' && !services.some((one) => markers.some(({ serviceId }) => serviceId === one.id)))
     return t`The stack has no database or volume. What a program keeps in its memory or its container ends with its task.`;
   return null;
@@ -127,7 +146,10 @@ function scopeOf(id: PromiseId, ran: readonly Experiment[], baseline: Baseline):
     case 'survives': {
       const losses = ran.filter(({ kind }) => kind === 'node' || kind === 'leader');
       const time = duration(Math.max(...losses.map(({ recoverySeconds }) => recoverySeconds ?? 0)));
-      return t`Whichever node fails, every service is back within ${time}. Requests may fail until then.`;
+      return sentences(
+        t`Whichever node fails, every service is back within ${time}. Requests may fail until then.`,
+        losses.some(({ failures }) => failures.some(harmsData)) && t`Its data is another promise.`,
+      );
     }
     case 'data': {
       const names = namesOf(services.filter((one) => markers.some(({ serviceId }) => serviceId === one.id)));

@@ -25,12 +25,11 @@ const crashing = (container?: Container): Container => ({
   Labels: { ...container?.Labels, [`${LABEL_PREFIX}crash_after`]: '1s', [`${LABEL_PREFIX}startup`]: '1s' },
 });
 
-/** A lone database is left out, because a rollback onto data that a newer version has touched is no remedy. */
+/** The report leaves out a lone database, because a rollback onto data that a newer version has touched is no remedy. */
 export function brokenReleases({ services, routes, isChecklist }: Baseline): Plan[] {
   return services.flatMap((subject) => {
     const { id, name: service, live, store } = subject;
-    if (!isChecklist || store)
-      return live.length > 1 || (!store && isReached(id, routes)) ? release(subject, unpullable) : [];
+    if (!isChecklist) return live.length > 1 || (!store && isReached(id, routes)) ? release(subject, unpullable) : [];
     if (subject.service.restarts === 'never' && !isReached(id, routes)) return [];
     const mustRollBack: Partial<Plan> = {
       isFinal: (snapshot) => /paused$|^completed$/.test(updateStateOf(id, snapshot)),

@@ -14,6 +14,7 @@ import { hostFolderOf, type LostMarker, volumeOptionsOf } from '../data-markers.
 import { type Evidence, failure, findingAbout } from '../evidence.ts';
 import type { Subject } from '../subjects.ts';
 import type { Writer } from '../writers.ts';
+import { lineInCode } from './exits.ts';
 import { guessedLabels, guessedSize, guessedStorage, isGuessedPath } from './premises.ts';
 import { versionAdvice } from './store-settings.ts';
 
@@ -135,6 +136,25 @@ export function unloggedWrites(evidence: Evidence): Failure[] {
       cause: t`By default, Redis saves a snapshot only now and then, and at worst once an hour.`,
       remedy: t`Start it with \`--appendonly yes\`, or with \`--save ""\` if it is only a cache.`,
       setting: ['command'],
+    });
+  });
+}
+
+export function looseFiles(evidence: Evidence): Failure[] {
+  const { baseline } = evidence;
+  return baseline.services.flatMap((subject) => {
+    const [path] = baseline.looseFiles.get(subject.id) ?? [];
+    if (!path || subject.behaviour.data === 'none') return [];
+    const { name } = subject;
+    const place = lineInCode(baseline, (line) => line.includes(path.slice(path.lastIndexOf('/') + 1)));
+    return failure(subject, evidence, {
+      is: 'data-lost',
+      problem: 'data-outside-mount',
+      symptom: t`Every new task of ${name} starts without ${path}.`,
+      cause: t`The program writes that file into its container, which ends with the task.`,
+      remedy: t`Keep that data in the database, or in a folder of its own with a volume.`,
+      setting: ['volumes'],
+      ...(place && { place }),
     });
   });
 }

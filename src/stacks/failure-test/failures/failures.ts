@@ -1,7 +1,7 @@
 /** Says why an experiment has failed. The run gives the symptoms, and the diagnosis their causes. */
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Evidence } from '../evidence.ts';
-import { lostData, splitDatabases, twoWriters, unloggedWrites } from './data.ts';
+import { looseFiles, lostData, splitDatabases, twoWriters, unloggedWrites } from './data.ts';
 import { oldClients } from './old-clients.ts';
 import { brokenRoute } from './requests.ts';
 import { jointStops, outdatedMounts } from './store-settings.ts';
@@ -22,7 +22,9 @@ export function failuresOf(evidence: Evidence): Failure[] {
           ...outdatedMounts(evidence),
           ...jointStops(evidence),
           ...oldClients(evidence),
-          ...(evidence.baseline.isChecklist ? [...unloggedWrites(evidence), ...failedDeployments(evidence)] : []),
+          ...(evidence.baseline.isChecklist
+            ? [...looseFiles(evidence), ...unloggedWrites(evidence), ...failedDeployments(evidence)]
+            : []),
         ]
       : []),
   ];

@@ -17,6 +17,7 @@ import { type Evidence, type Explanation, explainFinding, failure, findingAbout 
 import { TASK_PATIENCE } from '../plan-watch.ts';
 import { isReached } from '../routes.ts';
 import { keepsMajority, PIN, type Subject, withCallers } from '../subjects.ts';
+import { explainExit } from './exits.ts';
 import { guessedHardware, guessedLabels, guessedSettings, guessedSize, hasGuessedConfiguration } from './premises.ts';
 
 /**
@@ -127,6 +128,7 @@ function shortage({ service, live, wanted }: Standing, evidence: Evidence): Fail
     ...explanation,
     ...problemSpecificAdvice(problem, subject, evidence),
     ...(problem === 'not-running' && readOnlyAdvice(subject, explanation, baseline)),
+    ...(/^(not-running|not-restarted|update-stuck)$/.test(problem) && explainExit(subject, evidence, true)),
   });
 }
 
@@ -265,15 +267,18 @@ export function failedDeployments(evidence: Evidence): Failure[] {
     const { name, service } = subject;
     const { state = '', message = '' } = service.updateStatus ?? {};
     if (!/paused|rollback/.test(state)) return [];
+    const error = evidence.snapshot.tasks.findLast(({ serviceId, err }) => serviceId === service.id && err)?.err;
     return failure(subject, evidence, {
       is: 'tasks-missing',
-      problem: 'not-running',
+      // After a pause the service may well answer, if only partly in its new version.
+      problem: state === 'rollback_completed' ? 'not-running' : 'update-stuck',
       symptom:
         state === 'rollback_completed'
           ? t`The new version of ${name} was rolled back.`
           : t`The update of ${name} has paused.`,
-      cause: `“${message}”`,
+      cause: `“${error ?? message}”`,
       setting: ['image'],
+      ...explainExit(subject, evidence),
     });
   });
 }

@@ -63,8 +63,13 @@ export function healthCheck(one: Patient, usesRoute = false): Option {
   const sources = Object.values(one.baseline.source?.project ?? {});
   const path = usesRoute ? HEALTH_ROUTE.exec(sources.join('\n'))?.[1] : undefined;
   if (usesRoute && !(one.isOwnCode && path)) return false;
-  // Any status will do, because nothing says that the real site has a page at the root.
-  const test = one.isOwnCode ? nodeTest(one, port, path) : `curl -so /dev/null http://127.0.0.1:${port}/`;
+  // An error status must fail the check, unless the site has no page at the root.
+  const hasPage = one.baseline.routes.some(
+    ({ path, status, reaches }) => path === '/' && status! < 400 && reaches.has(one.id),
+  );
+  const test = one.isOwnCode
+    ? nodeTest(one, port, path)
+    : `curl -${hasPage ? 'f' : ''}so /dev/null http://127.0.0.1:${port}/`;
   return {
     label: t`Add a health check`,
     summary: t`a new task serves once it is healthy`,

@@ -5,6 +5,7 @@ import type { Edit } from '../../edit/edit-stack.ts';
 import { exportCommand } from '../../recreate/export-command.ts';
 import { quoted } from '../../recreate/swarm-commands.ts';
 import type { Baseline } from '../baseline.ts';
+import { unguardedClient } from '../failures/exits.ts';
 import { versionAdvice } from '../failures/store-settings.ts';
 import { PIN, registryPortOf, writtenImage } from '../subjects.ts';
 import { at, literally, newVolumeName, type Option, type Patient } from './change.ts';
@@ -75,6 +76,9 @@ export function sharedStorage(one: Patient): Option {
       t`${name} is down while the NFS server is, and its data is lost with that server's disk.`,
       t`The new volume starts empty, so back up the data first.`,
       ...(store ? [t`If a node is cut off but keeps running, two servers may write to the same files.`] : []),
+      ...(store && unguardedClient(baseline)
+        ? [t`Your program has no listener for its client's \`error\` event, so it may crash while ${name} restarts.`]
+        : []),
     ],
     edits,
     commands,

@@ -13,14 +13,15 @@ import { CodeLines } from '../../components/code.tsx';
 import { CommandBlock } from '../../components/command-block.tsx';
 import { well } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
-import { shownVerdict, useChecklist } from '../../state/checklist.ts';
+import { shownVerdict, useChecklist, useEditedFile } from '../../state/checklist.ts';
 import { markLines, nameIn, openWorkspace, useWorkspace } from '../../state/workspace.ts';
 import { isSettled } from './checklist-words.ts';
 import { Diff } from './remedies.tsx';
 
 export default function ChecklistPanel(): ReactNode {
   const verdict = useChecklist(shownVerdict);
-  const isDone = useChecklist(({ checklist }) => checklist !== null && isSettled(checklist));
+  const isEdited = useEditedFile() !== undefined;
+  const isDone = useChecklist(({ checklist }) => checklist !== null && isSettled(checklist)) && !isEdited;
   const error = useChecklist((state) => state.error);
   if (!verdict?.breach && !isDone && !error) return null;
   return (

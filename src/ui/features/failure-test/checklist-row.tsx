@@ -8,7 +8,7 @@ import { keepChecking } from '../../actions/checklist.ts';
 import { leaveBreach, withChecklistError } from '../../actions/watch-breach.ts';
 import { Button } from '../../components/button.tsx';
 import { Tooltip } from '../../components/tooltip.tsx';
-import { announce, choosePromise, shownVerdict, useChecklist } from '../../state/checklist.ts';
+import { announce, choosePromise, shownVerdict, useChecklist, useEditedFile } from '../../state/checklist.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { announcementOf, promiseName, standInCaveat, stateName } from './checklist-words.ts';
 
@@ -29,7 +29,8 @@ export default function ChecklistRow(): JSX.Element {
   const isWatching = useChecklist(({ watched }) => watched?.branch === branch);
   // A press brings a promise back to the caption, also if it is the same one.
   const [presses, setPresses] = useState(0);
-  const words = useChecklist(useShallow(announcementOf));
+  const edited = useEditedFile();
+  const words = useChecklist(useShallow((state) => announcementOf(state, edited)));
   useEffect(keepChecking, []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each press makes it news again.
   useEffect(() => {
@@ -49,6 +50,7 @@ export default function ChecklistRow(): JSX.Element {
             <PromiseChip
               verdict={verdict}
               isShown={verdict.id === shown}
+              isOutdated={edited !== undefined}
               onPress={() => {
                 choosePromise(verdict.id);
                 setPresses(presses + 1);
@@ -56,6 +58,7 @@ export default function ChecklistRow(): JSX.Element {
             />
           </li>
         ))}
+        {edited && !isWatching && <li className="text-small text-t2">{t`before your edit`}</li>}
         {hasStandIns && !isWatching && <li className="text-small text-t2">{t`* with a stand-in`}</li>}
       </ul>
       {isWatching && (
@@ -74,10 +77,17 @@ export default function ChecklistRow(): JSX.Element {
   );
 }
 
-function PromiseChip(props: { verdict: PromiseVerdict; isShown: boolean; onPress(): void }): JSX.Element {
-  const { verdict, isShown, onPress } = props;
+function PromiseChip(props: {
+  verdict: PromiseVerdict;
+  isShown: boolean;
+  isOutdated: boolean;
+  onPress(): void;
+}): JSX.Element {
+  const { verdict, isShown, isOutdated, onPress } = props;
   const { id, state, note } = verdict;
-  const { icon: Icon, colours } = LOOKS[state];
+  const { icon: Icon } = LOOKS[state];
+  // What was kept says nothing about the text in the editor.
+  const { colours } = LOOKS[isOutdated && state === 'kept' ? 'waiting' : state];
   const caveat = standInCaveat([verdict]);
   return (
     <Tooltip content={`${note} ${caveat}`.trim() || t`Running experiments on copies of the cluster…`}>

@@ -28,10 +28,10 @@ export function standInCaveat(verdicts: readonly PromiseVerdict[]): string {
 }
 
 export const isSettled = ({ verdicts }: Checklist): boolean =>
-  verdicts.every(({ state }) => state === 'kept' || state === 'untested');
+  verdicts.every(({ state, awaitsData }) => state === 'kept' || (state === 'untested' && !awaitsData));
 
 /** Returns null while there is nothing to say yet. */
-export function announcementOf(state: ChecklistState): Omit<Announcement, 'at'> | null {
+export function announcementOf(state: ChecklistState, edited?: string): Omit<Announcement, 'at'> | null {
   const verdict = shownVerdict(state);
   if (verdict?.breach) {
     const { lead: headline, rest: lead, experiment } = verdict.breach;
@@ -41,7 +41,16 @@ export function announcementOf(state: ChecklistState): Omit<Announcement, 'at'> 
     const headline = `${promiseName(verdict.id)}: ${stateName(verdict.state)}.`;
     return { headline, lead: `${verdict.note} ${standInCaveat([verdict])}`.trim(), experiment: null };
   }
+  const awaiting = state.isRunning ? undefined : state.checklist?.verdicts.find(({ awaitsData }) => awaitsData);
+  if (awaiting)
+    return { headline: t`One promise is still open: does it keep its data?`, lead: awaiting.note, experiment: null };
   if (!state.checklist || !isSettled(state.checklist)) return null;
+  if (edited)
+    return {
+      headline: t`You have edited ${edited}.`,
+      lead: t`Deploy it to have the promises tested again.`,
+      experiment: null,
+    };
   const { stack, verdicts } = state.checklist;
   const untested = verdicts.filter((one) => one.state === 'untested');
   const kept = verdicts.length - untested.length;

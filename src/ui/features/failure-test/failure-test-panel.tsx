@@ -19,6 +19,7 @@ import { ProgressBar } from '../../components/progress-bar.tsx';
 import { accentNote, dangerNote } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { timeText } from '../../narration/time-text.ts';
+import { useChecklist } from '../../state/checklist.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { type TestResult, useFailureTest } from '../../state/failure-test.ts';
@@ -36,6 +37,7 @@ export function FailureTestPanel({
   notice,
 }: ShowInFileProps & ApplyFixProps & { notice: ReactNode }): JSX.Element {
   const { progress, result, error, isDeploying } = useFailureTest();
+  const hasChecklist = useChecklist(({ checklist }) => checklist !== null);
   const panel = useRef<HTMLElement>(null);
   const isRunning = progress !== null || isDeploying;
   // biome-ignore lint/correctness/useExhaustiveDependencies: Run again and Cancel disappear with the focus.
@@ -85,6 +87,11 @@ export function FailureTestPanel({
             </p>
           ))}
         {shownResult && <ReportScope report={shownResult.report} onShowPlace={onShowPlace} />}
+        {shownResult && hasChecklist && (
+          <p className="px-1 text-t2">
+            {t`The five promises demand more than this report. A pinned service, for example, does not survive each node.`}
+          </p>
+        )}
         {shownResult && <Assumptions report={shownResult.report} />}
       </div>
     </section>

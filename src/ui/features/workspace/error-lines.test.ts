@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { buildError, crashError, deployError } from './error-lines.ts';
+import { crashError } from '../../../diagnosis/facts/situation/crash-line.ts';
+import { buildError, deployError } from './error-lines.ts';
 
 const Dockerfile = 'FROM node\r\nRUN make\r\n\r\n# again\r\nrun make\r\nRUN a \\\r\n  && b\r\nRUM x\r\n';
 const FAILED = "The command '/bin/sh -c make' returned a non-zero code: 2";

@@ -1,8 +1,7 @@
 /**
- * Finds the line of a folder's files that a failed build, a refused deployment or a crashed program is about. An error
+ * Finds the line of a folder's files that a failed build or a refused deployment is about. An error
  * that fits no file, or several, gets no line.
  */
-import { mostRelevantLine } from '../../../diagnosis/facts/situation/slot-failures.ts';
 import { linesOfService } from '../../actions/service-lines.ts';
 import type { LineMark, WorkspaceState } from '../../state/workspace.ts';
 import { isDockerfile, isYaml } from './languages.ts';
@@ -80,31 +79,4 @@ export function deployError(files: Files, message: string): LineMark[] {
         return lines ? { file, line: lines.line, message: withoutPrefix(why) } : [];
       }),
   );
-}
-
-/** `log` is the end of a container's log. Node.js quotes the line at fault, so a line that has changed is not marked. */
-export function crashError(files: Files, log: readonly string[]): LineMark[] {
-  if (!log.at(-1)?.startsWith('Node.js v')) return [];
-  const places = log.flatMap((text, index) => {
-    const [, path, line] = /^(?: +at (?:.* \()?)?(?:file:\/\/)?(\/.+?):(\d+)(?::\d+\)?(?: \{)?)?$/.exec(text) ?? [];
-    if (!path || path.includes('/node_modules/')) return [];
-    return { path, line: Number(line), index, quoted: text.startsWith(' ') ? undefined : log[index + 1] };
-  });
-  const place = places.findLast(({ quoted }) => quoted !== undefined) ?? places[0];
-  if (!place) return [];
-  const fits = (file: string): boolean => {
-    const text = linesOf(files[file]!)[place.line - 1];
-    return text !== undefined && (place.quoted === undefined || text.trim().startsWith(place.quoted.trim()));
-  };
-  // `COPY` decides where a file is in the image, so the one with the most of its path is taken.
-  const shared = (file: string): number => {
-    const [own, theirs] = [file, place.path].map((path) => path.split('/').reverse());
-    const differing = own!.findIndex((part, index) => part !== theirs![index]);
-    return differing < 0 ? own!.length + 0.5 : differing;
-  };
-  const most = Math.max(1, ...Object.keys(files).map(shared));
-  const rest = log.slice(place.quoted === undefined ? 0 : place.index + 3);
-  const message = rest.find((text) => /^\w*(Error|Exception)\b/.test(text)) ?? mostRelevantLine(rest.slice(0, -1));
-  const candidates = Object.keys(files).filter((file) => shared(file) === most && fits(file));
-  return onlyOne(candidates.map((file) => ({ file, line: place.line, message })));
 }

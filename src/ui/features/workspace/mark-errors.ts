@@ -1,9 +1,11 @@
 /** Marks the errors of the moment that is shown in the workspace's files. */
+
+import { crashError } from '../../../diagnosis/facts/situation/crash-line.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventsAfter, eventsUpTo } from '../../state/event-log.ts';
 import { terminalHistories } from '../../state/terminal-sessions.ts';
 import { chooseFile, type LineMark, markLines, useWorkspace } from '../../state/workspace.ts';
-import { buildError, crashError, deployError } from './error-lines.ts';
+import { buildError, deployError } from './error-lines.ts';
 
 /** The last error that was brought into sight. */
 let lastShown = '';

@@ -1,0 +1,71 @@
+/** Says why a service's task ended, from what its container left behind: a stack trace or a failed health check. */
+import { t } from '@lingui/core/macro';
+import { crashError } from '../../../diagnosis/facts/situation/crash-line.ts';
+import { mostRelevantLine } from '../../../diagnosis/facts/situation/slot-failures.ts';
+import type { Failure, FilePlace } from '../../../protocol/failure-test.ts';
+import type { World } from '../../../sandbox/simulation/world.ts';
+import type { Baseline } from '../baseline.ts';
+import type { Evidence } from '../evidence.ts';
+import type { Subject } from '../subjects.ts';
+
+export interface Exit {
+  log?: readonly string[];
+  failedCheck?: string;
+}
+
+/** Returns the service's latest exit with an error since the last deployment. */
+export function lastExit(world: World, serviceId: string): Exit | undefined {
+  const after = world.snapshot().commands?.file?.after ?? 0;
+  let found: Exit | undefined;
+  for (const { id, kind, data } of world.events()) {
+    if (id <= after || kind !== 'container.exited' || data.serviceId !== serviceId) continue;
+    // Swarm's own stop ends a container with 0, or with 128 plus the signal.
+    if (data.failedCheck !== undefined || (data.exitCode > 0 && data.exitCode < 128)) found = data;
+  }
+  return found;
+}
+
+/** Returns the first line of the project's JavaScript that matches. */
+export function lineInCode({ source }: Baseline, matches: (line: string) => boolean): FilePlace | null {
+  for (const [file, text] of Object.entries(source?.project ?? {})) {
+    const line = /\.[cm]?js$/.test(file) ? text.split('\n').findIndex(matches) + 1 : 0;
+    if (line > 0) return { file, line };
+  }
+  return null;
+}
+
+const LOST_CONNECTION =
+  /Socket closed unexpectedly|ECONNRESET|Connection (terminated|lost)|terminating connection|ENOTFOUND|ECONNREFUSED(?!.*(127\.0\.0\.1|::1))/;
+const NEW_CLIENT = /\b(createClient|createConnection|Pool|Client)\(/;
+
+/** Returns the line that makes a database's client, if the code listens to no `error` event. */
+export const unguardedClient = (baseline: Baseline): FilePlace | null =>
+  lineInCode(baseline, (line) => /\.on\(\s*['"`]error/.test(line))
+    ? null
+    : lineInCode(baseline, (line) => NEW_CLIENT.test(line));
+
+/** Returns the fields of a failure that the exit explains. `onlyCrash` leaves out all but the user's own exceptions. */
+export function explainExit(subject: Subject, evidence: Evidence, onlyCrash = false): Partial<Failure> {
+  const { baseline } = evidence;
+  const { log = [], failedCheck } = evidence.lastExit(subject.id) ?? {};
+  const [crash] = crashError(baseline.source?.project ?? {}, log);
+  const isThrown = log.at(-1)?.startsWith('Node.js v') === true;
+  const error = crash?.message ?? log.find((line) => /^\w*Error\b/.test(line)) ?? mostRelevantLine(log);
+  const client = isThrown && LOST_CONNECTION.test(error) && unguardedClient(baseline);
+  if (client)
+    return {
+      cause: t`Nothing handles the client's \`error\` event, so a lost connection ends the program: “${error}”`,
+      remedy: t`Give the client a listener, such as \`.on('error', console.error)\`.`,
+      place: client,
+    };
+  if (crash)
+    return { cause: t`The program crashes: “${error}”`, remedy: '', place: { file: crash.file, line: crash.line } };
+  if (onlyCrash) return {};
+  if (failedCheck === undefined) return error ? { cause: t`Its log says: “${error}”` } : {};
+  const output = failedCheck.trim();
+  return {
+    cause: output ? t`Its health check fails: “${output}”` : t`Swarm stopped it as unhealthy.`,
+    remedy: /not found/.test(output) ? t`Use a tool that the image has, or install it in the Dockerfile.` : '',
+    place: baseline.places.placeOf(subject.service.name, ['healthcheck', 'test']),
+  };
+}
