@@ -26,6 +26,7 @@ export function fileCalls(
   run: Run,
   access: <Value>(path: string, use: (files: ContainerFiles) => FileResult<Value>) => FileResult<Value>,
   isDenied: (path: string) => boolean,
+  isWritable: (path: string) => boolean,
 ): FileCalls {
   const store = (bytes: number, write: () => WriteResult): FileResult<null> => {
     if (bytes > 0 && run.stored + bytes > MOST_STORED) return { error: 'ENOSPC' };
@@ -53,7 +54,7 @@ export function fileCalls(
         if (!node) return { error: 'ENOENT' };
         const { text, mode, uid, gid, writtenAt } = node;
         const size = text === null ? ENTRY_BYTES : encodeUtf8(text).length;
-        const place = { isWritable: files.isWritable(path), realPath: files.realPath(path) };
+        const place = { isWritable: isWritable(path), realPath: files.realPath(path) };
         return {
           value: {
             isFolder: text === null,

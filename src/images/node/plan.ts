@@ -9,7 +9,7 @@ import { originOf } from '../catalogue/metadata.ts';
 import { PACKAGES } from './bridge.ts';
 import { type NodeCommand, nodeCommandOf, type Plan, type PlanStep, simpleCommandsOf } from './command-line.ts';
 import { mayExist } from './missing-files.ts';
-import { installedVersion, manifestIn, type Place, textsOf } from './packages.ts';
+import { installationOf, installedVersion, manifestIn, type Place, textsOf } from './packages.ts';
 import { lacksProgram, mayHavePackagePrograms, mountsProject, unknownNpmCommand } from './start-errors.ts';
 import { hasSyntaxError } from './syntax-check.ts';
 
@@ -67,6 +67,9 @@ function stepsOf(
   if (depth > 0 && name === 'exit' && /^\d+$/.test(args[0] ?? '')) return [{ fails: '', code: Number(args[0]) & 255 }];
   const npmError = name === 'npm' && unknownNpmCommand(args[0]);
   if (npmError) return [{ fails: npmError, code: 1 }];
+  if (name === 'npm' && args.length === 0) return [{ fails: 'npm <command>\n', code: 1 }];
+  if (depth === 0 && installationOf(argv) && place.image?.history && argv.join() === place.image.command.join())
+    return [{ prints: 'swarmscope: this command only installs packages, and then ends.\n' }];
   if (name === 'nodemon') {
     const isInstalled = hasNodemon(place);
     const isCertain = depth > 0 && place.image?.history && !mayExist(place, '/') && !mountsProject(place);

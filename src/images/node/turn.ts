@@ -90,6 +90,8 @@ export class Turn {
             );
           return volume !== null || isRootOnly(context, path);
         },
+        // Asking is no change, so it must not cause the note on permissions.
+        (path) => context.files.isWritable(path),
       ),
       installed: (name, folder) => {
         const result = this.withFiles(folder, () => ({ value: installedVersion(context, name, folder) }));
