@@ -17,11 +17,18 @@ export interface ProjectPlan {
   need?: ProjectNeed;
 }
 
+/** One step of the instructions for real hosts. Backticks mark code in `text` and `places`. */
+export interface ExportStep {
+  text: string;
+  commands?: readonly string[];
+  /** Lines of the stack files. */
+  places?: readonly string[];
+}
+
 /** A project as it leaves for real hosts. */
 export interface ProjectExport {
   name: string;
   /** The folder's files, and instructions for the deployment. */
   files: Readonly<Record<string, string>>;
-  /** They run in the folder, on a manager. */
-  commands: readonly string[];
+  steps: readonly ExportStep[];
 }

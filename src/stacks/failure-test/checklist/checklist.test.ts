@@ -21,7 +21,7 @@ test('the starter breaks three promises, and its remedies lead to all five', SLO
     place: { file: 'notes/stack.yml', line: 16 },
   });
   const [shared, pinned] = (await stack.remedies(first)).remedies;
-  expect(shared.summary).toMatch(/^back in \d+\ss; does not survive that server/);
+  expect(shared.summary).toMatch(/^back in \d+\ss; depends on the NFS server/);
   expect(pinned.summary).toMatch(/does not survive node\d/);
   await stack.apply(shared);
   const { applied, checklist } = await stack.follow();

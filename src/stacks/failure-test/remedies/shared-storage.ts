@@ -70,7 +70,7 @@ export function sharedStorage(one: Patient): Option {
   });
   return {
     label: t`Store it on NFS`,
-    summary: t`does not survive that server`,
+    summary: t`depends on the NFS server`,
     words: `${t`Keep the data on NFS, where every node finds it.`} ${describeServer(address, folders, commands.length > 0)}`,
     price: [
       t`${name} is down while the NFS server is, and its data is lost with that server's disk.`,
@@ -99,7 +99,7 @@ export function sharedRegistry({ id, service, baseline }: Patient): Option {
     .filter((image) => service.ports.some(({ published }) => published === registryPortOf(image)));
   return {
     label: t`Store the images on NFS`,
-    summary: t`does not survive that server`,
+    summary: t`depends on the NFS server`,
     words: `${t`Keep the registry's images on NFS, and push them again.`} ${describeServer(address, [folder], commands.length > 0)}`,
     price: [t`No node can pull an image while the NFS server is down.`],
     edits: [],

@@ -69,10 +69,32 @@ test('the export has the commands for real hosts, and names the lines that only 
     'placement: { constraints: [node.hostname == node3] }',
   );
   await user.write({ 'stack.yml': pinned, 'DEPLOY.md': 'mine' });
-  const { files, commands } = (await user.exported()).project;
+  const { files, steps } = (await user.exported()).project;
   expect(files).toMatchObject({ 'stack.yml': pinned, 'DEPLOY.md': 'mine' });
-  expect(commands.map((command) => command.split(' ')[1])).toEqual(['service', 'build', 'push', 'stack']);
+  expect(steps.flatMap(({ commands = [] }) => commands.map((command) => command.split(' ')[1])).join(' ')).toBe(
+    'swarm swarm service build push stack',
+  );
   expect(files['DEPLOY2.md']).toContain('- stack.yml:10: `placement');
+  expect(files['DEPLOY2.md']).not.toContain('NFS');
+});
+
+test.each([
+  '\n      type: nfs\n      o: addr=192.168.99.50,nfsvers=4\n      device: ":/srv/data"',
+  ' { type: nfs, o: addr=192.168.99.50, device: ":/srv/data" }',
+])('the export prepares a real NFS server and what is external, and needs no edit: %j', async (options) => {
+  const used = stack(['image: nginx', 'volumes: [data:/data]', 'networks: [edge]', 'secrets: [key]']);
+  const user = await projectUser('1+2', '/site', {
+    'stack.yml': `${used}volumes:\n  data:\n    driver_opts:${options}\nnetworks:\n  edge: { external: true }\nsecrets:\n  key: { external: true, name: real_key }\n`,
+  });
+  const { files, steps } = (await user.exported()).project;
+  expect(files['DEPLOY.md']).toMatch(
+    /swarm init.*join-token.*mkdir -p \/srv\/data.*rw,no_root_squash.*exportfs.*network create -d overlay edge.*secret create real_key/s,
+  );
+  expect(files['DEPLOY.md']).not.toMatch(/build|machines of the simulation/);
+  expect(steps.at(-1).commands).toEqual(['export NFS_SERVER=ADDRESS', 'docker stack deploy -c stack.yml site']);
+  await user.write({ 'stack.yml': files['stack.yml'] });
+  expect(await user.run('cd ~/site; NFS_SERVER=10.1.2.3 docker stack config -c stack.yml')).toContain('addr=10.1.2.3');
+  expect((await user.exported()).project.steps).toEqual(steps);
 });
 
 test.each([

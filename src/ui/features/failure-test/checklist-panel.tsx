@@ -4,18 +4,21 @@ import { Download } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useState } from 'react';
 import type { Breach, PromiseId, Remedy } from '../../../protocol/checklist.ts';
 import { homePath } from '../../../protocol/host-files.ts';
+import type { ExportStep } from '../../../protocol/project-plan.ts';
 import { applyRemedy, findRemedies } from '../../actions/checklist.ts';
 import { downloadProject, exportedProject, useDeployment } from '../../actions/project.ts';
 import { withChecklistError } from '../../actions/watch-breach.ts';
 import { Alert } from '../../components/alert.tsx';
-import { Button } from '../../components/button.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
 import { CodeLines } from '../../components/code.tsx';
 import { CommandBlock } from '../../components/command-block.tsx';
 import { well } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { shownVerdict, useChecklist, useEditedFile } from '../../state/checklist.ts';
 import { markLines, nameIn, openWorkspace, useWorkspace } from '../../state/workspace.ts';
+import { ScrollCue } from '../../views/shared/scroll-cue.tsx';
 import { isSettled } from './checklist-words.ts';
+import { withCloseContext } from './close-context.ts';
 import { Diff } from './remedies.tsx';
 
 export default function ChecklistPanel(): ReactNode {
@@ -27,7 +30,7 @@ export default function ChecklistPanel(): ReactNode {
   return (
     <section
       aria-label={t`Checklist`}
-      className={`${well} mx-3 mt-2 max-h-[55%] flex-none space-y-1.5 overflow-y-auto overscroll-contain px-3 py-2.5 text-small wrap-anywhere`}
+      className={`${well} mx-3 mt-2 flex max-h-[55%] flex-none flex-col gap-1.5 overflow-y-auto overscroll-contain px-3 py-2.5 text-small wrap-anywhere`}
     >
       <Alert message={error} className="font-medium text-danger" />
       {verdict?.breach && <BrokenPromise key={verdict.id} promise={verdict.id} breach={verdict.breach} />}
@@ -57,7 +60,7 @@ function BrokenPromise({ promise, breach }: { promise: PromiseId; breach: Breach
   const hasNone = whyNone !== undefined && remedies.length === 0;
   return (
     <>
-      <div className="flex items-start justify-between gap-2">
+      <div hidden={remedy !== undefined} className="flex items-start justify-between gap-2">
         <h3 className="py-0.5 text-body leading-5 font-bold">
           <WithCode text={cause} />
         </h3>
@@ -74,7 +77,7 @@ function BrokenPromise({ promise, breach }: { promise: PromiseId; breach: Breach
         )}
       </div>
       {remedies.map(({ label, summary }) => (
-        <p key={label} className="flex items-center gap-2 text-t2">
+        <p key={label} hidden={remedy && label !== opened} className="flex items-center gap-2 text-t2">
           <Button
             size="small"
             aria-pressed={label === opened}
@@ -83,9 +86,8 @@ function BrokenPromise({ promise, breach }: { promise: PromiseId; breach: Breach
           >
             {label}
           </Button>
-          <span>
-            <WithCode text={summary} />
-          </span>
+          <span className="flex-1">{remedy ? t`Tried on a copy` : <WithCode text={summary} />}</span>
+          {remedy && <CloseButton size="small" aria-label={t`Back to all remedies`} onClick={() => setOpened(null)} />}
         </p>
       ))}
       {whyNone === undefined && !remedy && (
@@ -111,23 +113,36 @@ function RemedyDetails({ remedy }: { remedy: Remedy }): JSX.Element {
   const isDeploying = useDeployment((state) => state.isRunning);
   return (
     <>
-      <p>
-        <WithCode text={words} />
-      </p>
+      <Scrolling>
+        {commands.length > 0 && <Commands lines={commands} />}
+        {changes.map(({ file, diff }) => (
+          <Diff key={file} file={file} diff={withCloseContext(diff)} />
+        ))}
+        <p>
+          <WithCode text={words} />
+        </p>
+      </Scrolling>
       <p>
         <b>{t`Price:`}</b> <WithCode text={price.join(' ')} />
       </p>
-      {commands.length > 0 && <Commands lines={commands} />}
-      {changes.map((change) => (
-        <Diff key={change.file} {...change} />
-      ))}
-      <div className="sticky -bottom-2.5 -mb-2.5 flex items-center justify-between gap-2 bg-well py-2 text-t2">
-        {t`Tried on a copy. Type it, or:`}
+      <div className="flex items-center justify-between gap-2 text-t2">
+        {t`Type it yourself, or:`}
         <Button variant="inviting" aria-disabled={isDeploying} onClick={() => isDeploying || void applyRemedy(remedy)}>
           {t`Apply and deploy`}
         </Button>
       </div>
     </>
+  );
+}
+
+/** Takes the height that the card's other parts leave. The workspace hides its warnings meanwhile. */
+function Scrolling({ children }: { children: ReactNode }): JSX.Element {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
+    <div data-needs-room tabIndex={0} className="min-h-20 space-y-1.5 overflow-y-auto">
+      {children}
+      <ScrollCue isAtSide />
+    </div>
   );
 }
 
@@ -140,8 +155,8 @@ function Commands({ lines }: { lines: readonly string[] }): JSX.Element {
 }
 
 function WayOut(): JSX.Element {
-  const [commands, setCommands] = useState<readonly string[] | null>(null);
-  const toggle = async (): Promise<void> => setCommands(commands ? null : (await exportedProject()).commands);
+  const [steps, setSteps] = useState<readonly ExportStep[] | null>(null);
+  const toggle = async (): Promise<void> => setSteps(steps ? null : (await exportedProject()).steps);
   return (
     <>
       <h3 className="py-0.5 text-body leading-5 font-bold">{t`Take it to real hosts.`}</h3>
@@ -151,14 +166,30 @@ function WayOut(): JSX.Element {
         </Button>
         <Button
           size="small"
-          aria-pressed={commands !== null}
+          aria-pressed={steps !== null}
           onClick={() => void withChecklistError(toggle)}
           className="h-7"
         >
           {t`Commands for real hosts`}
         </Button>
       </div>
-      {commands && <Commands lines={commands} />}
+      {steps && (
+        <Scrolling>
+          {steps.map(({ text, commands, places }) => (
+            <div key={text} className="space-y-1">
+              <p>
+                <WithCode text={text} />
+              </p>
+              {commands && <Commands lines={commands} />}
+              {places?.map((place) => (
+                <p key={place}>
+                  <WithCode text={place} />
+                </p>
+              ))}
+            </div>
+          ))}
+        </Scrolling>
+      )}
     </>
   );
 }

@@ -158,7 +158,11 @@ function initialState(shown: WorkspaceState, opened: EditorDocument | undefined,
       indentUnit.of('  '),
       EditorState.tabSize.of(file.endsWith('Makefile') ? 8 : 2),
       EditorState.readOnly.of(opened?.readOnly ?? false),
-      EditorView.contentAttributes.of({ 'aria-label': labelOf(host, file, opened), spellcheck: 'false' }),
+      EditorView.contentAttributes.of({
+        'aria-label': labelOf(host, file, opened),
+        spellcheck: 'false',
+        tabindex: '0',
+      }),
       EditorView.updateListener.of((update) => {
         const isTyped = update.transactions.some((one) => one.docChanged && !one.annotation(fromWorkspace));
         if (isTyped) replaceText(file, update.state.doc.toString());

@@ -12,11 +12,12 @@ export function Problems({ file, problems }: { file: string; problems: readonly 
       message && place.file !== file ? { ...place, message, severity: 'error' as const } : [],
     );
   const all = [...elsewhere, ...problems.map((problem) => ({ ...problem, file }))];
+  const givesWay = all.every(({ severity }) => severity !== 'error');
   return (
     <ul
       aria-label={t`Problems`}
       aria-live="polite"
-      className={`mx-3 max-h-[26%] flex-none overflow-y-auto text-small ${all.length > 0 ? `${well} mt-2 py-1` : ''}`}
+      className={`mx-3 max-h-[26%] flex-none overflow-y-auto text-small ${all.length > 0 ? `${well} mt-2 py-1` : ''} ${givesWay ? 'group-has-data-needs-room/workspace:hidden' : ''}`}
     >
       {all.map(({ file: name, line, severity, message }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the list is always replaced as a whole.

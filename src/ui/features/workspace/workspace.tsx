@@ -45,7 +45,7 @@ export function Workspace({ isTab, panel, actions }: WorkspaceProps): JSX.Elemen
       data-program={program}
       aria-label={program ? t`${program} ${title} on ${host}` : t`Files on ${host}`}
       onFocus={() => void refreshFiles()}
-      className={`flex flex-col bg-card ${isTab ? AS_TAB : 'min-h-0 flex-1'}`}
+      className={`group/workspace flex flex-col bg-card ${isTab ? AS_TAB : 'min-h-0 flex-1'}`}
     >
       <FileTabs>
         {/* An editor that fills the window covers the tabs, and the lesson that says what to write. */}
