@@ -61,6 +61,12 @@ export function forbiddenProperties(files: readonly Mapping[]): Map<string, stri
   return described(forbidden, files);
 }
 
+/** Returns true for a line of the warnings about ignored properties. */
+export function isIgnoredOption(line: string): boolean {
+  const isNote = Object.entries(deprecated).some(([name, note]) => line === `${name}: ${note}`);
+  return isNote || /^Ignoring (unsupported|deprecated) options:/.test(line);
+}
+
 /** Formats the notes as sorted paragraphs. */
 export function propertyNotes(properties: ReadonlyMap<string, string>): string {
   return [...properties]

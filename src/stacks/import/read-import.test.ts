@@ -168,3 +168,14 @@ it('says that it shortened the name of the stack', async () => {
   const { plan } = await imported({ files });
   expect(plan.notes.join()).toContain('shortened to customer-loyalty-platform-prod');
 });
+
+it('does not count what a real swarm ignores too as a difference', async () => {
+  const text = 'services:\n  web:\n    image: nginx\n    restart: always\n    container_name: web\n    expose: [80]\n';
+  expect((await imported({ text, buildsCode: true })).plan.notes).toEqual([]);
+  expect((await imported({ text })).plan.notes).toContain('Ignoring unsupported options: restart');
+});
+
+it('names the servers that the code needs and a new stack file lacks', async () => {
+  const files = { 'app.js': '', 'package.json': '\ufeff{ "dependencies": { "express": "5", "redis": "5", "pg": "8" } }' };
+  expect((await imported({ files, buildsCode: true })).plan.notes.join()).toMatch(/uses PostgreSQL, Redis, but/);
+});

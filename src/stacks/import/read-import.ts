@@ -4,6 +4,7 @@
  */
 
 import { t } from '@lingui/core/macro';
+import { isIgnoredOption } from '../../cli/compose/property-notes.ts';
 import { hostsNamed } from '../../content/scenarios/scenarios.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { ASSUMPTION_KINDS, type ImportRequest } from '../../protocol/import.ts';
@@ -74,10 +75,10 @@ async function tryProject(
   await runner.driver.advance(world.now + SETTLING_MICROS);
   const isBuilt = builds.length > 0;
   // Stand-ins have run in the place of the code, and their problems say nothing about it.
-  const seen = isBuilt
-    ? messages.filter((line) => !line.endsWith('options: build'))
-    : [...messages, ...problemsIn(world)];
-  notes.push(...stack.notes, ...seen);
+  const seen = isBuilt ? [] : problemsIn(world);
+  // The page lists the notes as differences, and shows Docker's own warnings in its terminal.
+  const warnings = messages.filter((line) => !request.buildsCode || !isIgnoredOption(line));
+  notes.push(...stack.notes, ...warnings, ...seen);
   const published = world.snapshot().services.flatMap(({ ports }) => ports.map((port) => port.published));
   const { candidates } = project;
   return {

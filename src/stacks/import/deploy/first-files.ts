@@ -20,10 +20,30 @@ export function filesBelow(files: Files, prefix: string): Files {
   );
 }
 
+/** The servers that npm's drivers connect to. */
+const SERVERS = {
+  PostgreSQL: ['pg', 'postgres'],
+  MySQL: ['mysql', 'mysql2', 'mariadb'],
+  MongoDB: ['mongodb', 'mongoose'],
+  Redis: ['redis', 'ioredis'],
+  RabbitMQ: ['amqplib'],
+};
+
+function manifestOf(files: Files): Record<string, unknown> {
+  const manifest = parseJson(files.get('package.json')?.replace(/^\ufeff/, '') ?? '');
+  return isRecord(manifest) ? manifest : {};
+}
+
+/** Lists the servers whose drivers the application depends on. */
+export function serversUsed(files: Files): string[] {
+  const { dependencies } = manifestOf(files);
+  const isUsed = (driver: string): boolean => isRecord(dependencies) && driver in dependencies;
+  return Object.entries(SERVERS).flatMap(([server, drivers]) => (drivers.some(isUsed) ? server : []));
+}
+
 /** Returns the command that starts the folder's Node.js program, or null if it has none. */
 function startCommand(files: Files): string[] | null {
-  const manifest = parseJson(files.get('package.json')?.replace(/^\ufeff/, '') ?? '');
-  const { scripts, main } = isRecord(manifest) ? manifest : ({} as Record<string, unknown>);
+  const { scripts, main } = manifestOf(files);
   const script = isRecord(scripts) && typeof scripts.start === 'string' ? scripts.start.trim() : '';
   if (script !== '') return /^node( [\w./=-]+)+$/.test(script) ? script.split(' ') : ['npm', 'start'];
   const program = [main, ...PROGRAMS].find((name) => typeof name === 'string' && files.has(name));

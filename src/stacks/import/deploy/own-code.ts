@@ -16,7 +16,7 @@ import { findStacks } from '../find-stacks.ts';
 import { type Files, folderOf, keyOf, readGivenFiles } from '../project-files.ts';
 import { stackName } from '../stack-name.ts';
 import { type Build, buildsOf, localRegistryPort, prefixOf } from './builds.ts';
-import { filesBelow, firstFiles, isApplication, isNodeProject, REGISTRY_PORT } from './first-files.ts';
+import { filesBelow, firstFiles, isApplication, isNodeProject, REGISTRY_PORT, serversUsed } from './first-files.ts';
 import { imageFor } from './plan-project.ts';
 
 /** Adds the stack file that an application lacks, and the names of the images that its stack file only builds. */
@@ -28,6 +28,11 @@ export function completeProject(request: ImportRequest): { request: ImportReques
   const added = isBare && !given.has('stack.yml') ? firstFiles(given, name) : {};
   const names = Object.keys(added).join(', ');
   const notes = names ? [t`These files are new, because the folder had none for a swarm: ${names}.`] : [];
+  const servers = names && serversUsed(given).join(', ');
+  if (servers)
+    notes.push(
+      t`The code uses ${servers}, but the new stack.yml has no such service. Add one, and connect to it by its name, not to localhost.`,
+    );
   for (const file of request.stackFiles ?? findStacks(given)[0]?.slice(0, 1) ?? []) {
     const builds = unnamedBuilds(given, file);
     const edits = builds.map((service) => ({

@@ -136,7 +136,7 @@ function Review({ plan: { start, notes, leftOut } }: { plan: ImportPlan }): JSX.
         <p className="mb-2 text-t2">
           {assumptions.length > 0
             ? t`It needs things that its files do not contain. These are assumed, and you can change them now or later.`
-            : t`Its files contain everything that it needs.`}
+            : t`Nothing had to be assumed.`}
         </p>
       )}
       <AssumptionList assumptions={assumptions} choices={choices} onChange={chooseAssumptions} />

@@ -50,7 +50,7 @@ function Inputs({ failure }: { failure: string }): JSX.Element {
   useEffect(() => void (isPhoneNow() || field.current?.focus()), []);
   return (
     <>
-      <p className="mb-3 text-t2">{t`A saved cluster, a Compose file or its folder, a tutorial or lab sheet, a lesson, an assignment, or any other file from Swarmscope. Your files stay in this browser.`}</p>
+      <p className="mb-3 text-t2">{t`A saved cluster, a Compose file, the source folder of your Node.js app, a tutorial or lab sheet, a lesson, an assignment, or any other file from Swarmscope. Your files stay in this browser.`}</p>
       <div className="mb-3 flex flex-wrap items-center gap-2">
         <FileButton icon={Files} onChoose={openFiles}>{t`Choose files`}</FileButton>
         <FileButton icon={FolderOpen} onChoose={openFiles} takes="folder">{t`Choose a folder`}</FileButton>
