@@ -24,6 +24,7 @@ test('the starter is found, deployed, changed, made to survive and downloaded @m
   await swarm.open();
   await button(swarm, 'Learn').click();
   await button(swarm, 'Run my own app').click();
+  await expect(swarm.caption).toContainText('Only a registry runs so far', PATIENCE);
   await button(swarm, 'Build and deploy').click();
   await expectAnswer(swarm, 'My notes');
 
@@ -36,6 +37,12 @@ test('the starter is found, deployed, changed, made to survive and downloaded @m
 
   for (const remedy of ['Store it on NFS', 'Add a health check', 'Roll back on failure']) {
     await button(swarm, remedy).click(PATIENCE);
+    await expect(
+      page
+        .getByRole('region', { name: /^Changes to/ })
+        .getByText(/^\+/)
+        .first(),
+    ).toBeInViewport();
     const before = (await swarm.snapshot()).commands!.file!.at;
     await button(swarm, 'Apply and deploy').click();
     await swarm.advanceUntil('the deployment', ({ commands }) => commands!.file!.at !== before, 300);
@@ -51,7 +58,9 @@ test('the starter is found, deployed, changed, made to survive and downloaded @m
   const files = unzipSync(readFileSync(await (await download).path()));
   expect(strFromU8(files['notes/app.js']!)).toContain('My notes for today');
   expect(strFromU8(files['notes/stack.yml']!)).toContain('failure_action: rollback');
-  expect(strFromU8(files['notes/DEPLOY.md']!)).toContain('docker stack deploy -c stack.yml notes');
+  expect(strFromU8(files['notes/DEPLOY.md']!)).toMatch(
+    /mkdir -p \/srv\/notes-db-nfs.*stack deploy -c stack.yml notes/s,
+  );
 });
 
 test('a folder without a stack file runs its own code, and a failed build stops the rest @long', async ({

@@ -10,10 +10,13 @@ import type { WebRoute } from '../protocol/web-route.ts';
 import { TaskState } from './store/objects.ts';
 import type { Store } from './store/store.ts';
 
+type ImageTest = (image: string) => boolean;
+
 interface Answer {
   readonly version: number;
   readonly current: readonly FlowGoal[];
   readonly web: readonly WebRoute[] | undefined;
+  readonly skips: ImageTest | undefined;
   readonly targets: readonly FlowGoal[];
 }
 
@@ -22,28 +25,37 @@ const answers = new WeakMap<Store, Map<number | undefined, Answer>>();
 
 /**
  * `current` holds the targets in use; their ports stay in use when the service loses its tasks. `only` selects one
- * port. With `web`, only web ports and the ports of those routes count.
+ * port. With `web`, only web ports and the ports of those routes count, and none of a service whose image it `skips`.
  */
 export function clientTargets(
   store: Store,
   current: readonly FlowGoal[],
   only?: number,
   web?: readonly WebRoute[],
+  skips?: ImageTest,
 ): readonly FlowGoal[] {
   const byPort = cached(answers, store, () => new Map<number | undefined, Answer>());
   const { version } = store.state;
   const known = byPort.get(only);
-  if (known?.version === version && known.current === current && known.web === web) return known.targets;
-  const targets = findTargets(store, current, only, web);
-  byPort.set(only, { version, current, web, targets });
+  if (known?.version === version && known.current === current && known.web === web && known.skips === skips)
+    return known.targets;
+  const targets = findTargets(store, current, only, web, skips);
+  byPort.set(only, { version, current, web, skips, targets });
   return targets;
 }
 
-function findTargets(store: Store, current: readonly FlowGoal[], only?: number, web?: readonly WebRoute[]): FlowGoal[] {
+function findTargets(
+  store: Store,
+  current: readonly FlowGoal[],
+  only?: number,
+  web?: readonly WebRoute[],
+  skips?: ImageTest,
+): FlowGoal[] {
   const inUse = new Set(current.map(({ port }) => port));
   const nodes = [...store.all('node')].filter(({ status }) => status.state !== 'down');
   const portsByHost = new Map<string, Set<number>>();
   for (const service of store.all('service')) {
+    if (web && skips?.(service.spec.task.container.image)) continue;
     for (const { publishedPort: port, targetPort, protocol, publishMode } of service.endpoint?.ports ?? []) {
       if (protocol !== 'tcp' || port === 0 || port !== (only ?? port)) continue;
       if (web && !isWebPort(targetPort) && !web.some((route) => route.port === port)) continue;

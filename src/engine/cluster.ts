@@ -38,6 +38,7 @@ import { registryAt } from './cluster-registries.ts';
 import { withReport } from './command-log.ts';
 import { decisionsBehind, directoryOf, idLocator } from './directory.ts';
 import { applyFault } from './faults.ts';
+import { isLocked } from './file-locks.ts';
 import { formCluster } from './form-cluster.ts';
 import { Hardware, type HardwareState, initialHardware } from './hardware/hardware.ts';
 import { changeHostFiles, exportFolders, hostFilesOf } from './host-files.ts';
@@ -775,7 +776,8 @@ export class Cluster {
       },
       clientTargets: (current, port, web) => {
         const store = referenceManager(this.machines)?.store;
-        const all = store ? clientTargets(store, current, port, web) : current;
+        const skips = this.kernel.earlier.includes('standInCode') ? undefined : this.library.isRegistryImage;
+        const all = store ? clientTargets(store, current, port, web, skips) : current;
         if (port === undefined) return all;
         const live = all.filter(({ host }) => this.hardware.state.machines[host]?.power);
         // With no node left to ask, the requests fail where they went last.
@@ -808,6 +810,7 @@ export class Cluster {
       sharedEndpoints: sharedEndpointsOf(world.start, world.formedWith),
       outside: new OutsideStorage(world.start.provisions, world.outside),
       registryAt: (from, domain) => registryAt(this, from, domain),
+      isLocked: (file) => isLocked(this.machines, file),
       gossipPeer: (name) => this.byName.get(name)!.network.db,
       diskOf: (name) => this.byName.get(name)!.runtime.state,
       reply: (id, response) => {

@@ -172,9 +172,10 @@ export class Inference implements WiringSource {
   }
 
   private imageNamed(name: string): Image | null {
-    const { machines, library } = this.cluster;
+    const { machines, library, kernel } = this.cluster;
     const reference = parseReference(name);
-    const published = reference && findInRegistry(library, machines[0]!.runtime.state.registry, reference);
+    const published =
+      reference && findInRegistry(library, machines[0]!.runtime.state.registry, reference, kernel.earlier);
     return published ?? machines.map(({ runtime }) => runtime.images.find(name)).find(Boolean) ?? null;
   }
 

@@ -37,6 +37,7 @@ import { processNetwork } from './network/process-sockets.ts';
 import { addressOfHost } from './network/resolver.ts';
 import { NfsClient } from './nfs-client.ts';
 import { type Container, isUp, type LogLine } from './runtime/container.ts';
+import type { FileNode } from './runtime/container-files.ts';
 import type { DataLedger } from './runtime/data-ledger.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialLogPublisher, LogPublisher, type LogPublisherState } from './runtime/log-publisher.ts';
@@ -74,6 +75,7 @@ export interface MachineOutlet {
   readonly sharedEndpoints: DaemonSettings['sharedEndpoints'];
   readonly outside: OutsideStorage;
   registryAt(from: Machine, domain: string): RegistryRoute;
+  isLocked(file: FileNode): boolean;
   gossipPeer(machine: string): NetworkDb;
   diskOf(machine: string): RuntimeState;
   reply(id: number, response: ApiResponse): void;
@@ -178,6 +180,7 @@ export class Machine {
       memoryBytes: () => hardware.machine(name).memoryBytes,
       architecture: () => this.architecture,
       registryAt: (domain) => outlet.registryAt(this, domain),
+      isLocked: (file) => outlet.isLocked(file),
       isDiskFull: () => hardware.machine(name).disk.full,
       inference: outlet.inference,
       dataLedger: outlet.dataLedger,

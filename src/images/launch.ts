@@ -314,6 +314,11 @@ export function recordsOf(container: Container): ServerRecords | undefined {
   return server?.state ? programNamed(server.name).records?.(server.state) : undefined;
 }
 
+export function lockOf(container: Container): string | undefined {
+  const server = serverIn(container);
+  return server?.state ? programNamed(server.name).locks?.(server.state) : undefined;
+}
+
 export const MAIN_SHELL = 'main-shell';
 
 /** Returns true for a start-up script's error about a file, in an image whose files the simulator does not know. */

@@ -22,7 +22,8 @@ import { exampleRequests } from './examples/example-requests.ts';
 import { visitsOf } from './examples/visits.ts';
 import { excusesCheck } from './excused-checks.ts';
 import { inferWiring } from './inference/infer-wiring.ts';
-import { heldBy, MAIN_SHELL, ownPageOf, recordsOf, runsOwnCode, runsServer, runsStandIn } from './launch.ts';
+import { isRegistryImage } from './kinds/image-kind.ts';
+import { heldBy, lockOf, MAIN_SHELL, ownPageOf, recordsOf, runsOwnCode, runsServer, runsStandIn } from './launch.ts';
 import { loadedBuilder, programNamed, unreplicatedData } from './program-registry.ts';
 import { programFor, startsNodePrompt } from './programs.ts';
 import { definedFailures, definesFailures } from './servers/defined-failures.ts';
@@ -33,6 +34,7 @@ export const imageLibrary: ImageLibrary = {
   isWellKnown: (repository) => metadataOf(repository) !== undefined,
   isUsersOwn,
   isPublished,
+  isRegistryImage,
   mayBePublic,
   contentOf,
   platformsOf,
@@ -77,6 +79,7 @@ export const imageLibrary: ImageLibrary = {
   dataIn,
   heldBy,
   recordsOf,
+  lockOf,
   recordsIn,
   isDataFile,
   visitsOf,

@@ -52,7 +52,9 @@ const ENDED_IN = {
   /**
    * A user's Node.js code ran as a stand-in or an Express page, a built blog as the published one, and SQL as a small
    * subset. A stand-in listened on every port, and never called its own container. A build ran every stage, with one
-   * set of variables, and copied missing files from a stage. Every host reached a registry by its port alone.
+   * set of variables, and copied missing files from a stage. Every host reached a registry by its port alone, and
+   * the background clients called it. MySQL had no lock, read the data of any release, and refused a login in
+   * PostgreSQL's words. A database had every minor release.
    */
   standInCode: 17,
   /** A real password hash accepted any password, and a container or service failed if its random name was taken. */

@@ -54,7 +54,8 @@ export interface ImageLibrary {
   /** Returns true for a well-known repository that the user is meant to build and push. */
   isUsersOwn(repository: string): boolean;
   /** Returns true if a public registry has this repository and tag. */
-  isPublished(reference: Pick<ImageReference, 'repository' | 'tag'>): boolean;
+  isPublished(reference: Pick<ImageReference, 'repository' | 'tag'>, earlier?: ProgramContext['earlier']): boolean;
+  readonly isRegistryImage: (reference: string) => boolean;
   /** Returns false for a name that a real registry cannot have. */
   mayBePublic(repository: string): boolean;
   contentOf(reference: ImageReference): ImageContent;
@@ -111,6 +112,8 @@ export interface ImageLibrary {
   heldBy(container: Container): HeldData | undefined;
   /** Counts the records of the container's server, and names their file. */
   recordsOf(container: Container): ServerRecords | undefined;
+  /** Returns the file that the container's server has locked. */
+  lockOf(container: Container): string | undefined;
   /** Counts the records in the text of a server's data file. */
   recordsIn(text: string): RecordCounts;
   /** Returns false for a server's own files, and for logs and pid files that the user has not written. */

@@ -111,7 +111,7 @@ export class ImageStore {
       const image = failure === undefined ? this.pushedTo(registries, reference) : undefined;
       return image ? asPulled(image, reference) : null;
     }
-    const image = findInRegistry(this.host.library, this.state.registry, reference);
+    const image = findInRegistry(this.host.library, this.state.registry, reference, this.kernel.earlier);
     return image && this.isServed(registries, repository, image) ? image : null;
   }
 

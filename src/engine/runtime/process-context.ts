@@ -9,7 +9,7 @@ import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { milliseconds } from '../kernel/time.ts';
 import type { Container, Image, ProcessState } from './container.ts';
-import type { ContainerFiles } from './container-files.ts';
+import type { ContainerFiles, FileNode } from './container-files.ts';
 import type { Cpu } from './cpu.ts';
 import type { Processes } from './processes.ts';
 import type { Program, ProgramContext } from './program.ts';
@@ -32,6 +32,7 @@ export interface ProcessesHost {
   files(container: Container): ContainerFiles;
   /** Returns the images that a registry in this container has, as `name:tag`. */
   pushed(container: Container): readonly string[];
+  isLocked(file: FileNode): boolean;
   swarmStore(container: Container): ProgramContext['swarmStore'];
   /** Infers the ports and calls of stand-ins, the generic servers that play images which are not simulated. */
   readonly inference: WiringSource | undefined;
@@ -161,6 +162,11 @@ export class ProcessContext implements ProgramContext {
 
   get pushed(): readonly string[] {
     return this.runner.host.pushed(this.container);
+  }
+
+  isLocked(path: string): boolean {
+    const file = this.files.stat(path);
+    return file !== null && this.runner.host.isLocked(file);
   }
 
   get swarmStore(): ProgramContext['swarmStore'] {

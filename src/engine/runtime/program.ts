@@ -92,6 +92,8 @@ export interface ProgramContext {
    * server is lost throws `MountStalled`.
    */
   readonly files: ContainerFiles;
+  /** Returns true if a server `locks` this file. */
+  isLocked?(path: string): boolean;
   /** Reports that the process waits for a mount, and returns the time until it should try again. */
   stall?(error: Error): Micros;
   /** Changes the working directory to an existing directory. */
@@ -163,6 +165,8 @@ export interface Program<State = unknown> {
   holds?(state: State): HeldData | undefined;
   /** Counts its records for the comparison with the next task of its slot, without changing anything. */
   records?(state: State): ServerRecords | undefined;
+  /** Returns the file that it has locked. */
+  locks?(state: State): string | undefined;
   /** Returns how long its configuration keeps an idle HTTP connection, if it says so. */
   keepAlive?(state: State): Micros | undefined;
   /** Lists a request for each site of a proxy, without changing anything. */

@@ -10,6 +10,7 @@ import { CLUSTER_REGISTRY, familiarRepository, parseImageReference } from '../..
 import { deepEqual } from '../../lib/deep-equal.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import { memoized } from '../../lib/memoized.ts';
+import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { HEX } from '../kernel/ids.ts';
 import { seconds } from '../kernel/time.ts';
@@ -104,7 +105,12 @@ export function asPulled(image: Image, reference: ImageReference): Image {
 }
 
 /** Returns the image that a pull of this reference gets, or null. A digest overrides the tag. */
-export function findInRegistry(library: ImageLibrary, registry: Registry, reference: ImageReference): Image | null {
+export function findInRegistry(
+  library: ImageLibrary,
+  registry: Registry,
+  reference: ImageReference,
+  earlier: EarlierRules,
+): Image | null {
   const { repository, digest } = reference;
   const name = familiarName(reference);
   const pushed = latestPush(registry, reference);
@@ -112,7 +118,8 @@ export function findInRegistry(library: ImageLibrary, registry: Registry, refere
   // A service that was pinned before the name became someone's own keeps its image.
   const isOwn =
     (Object.hasOwn(registry.own, name) || isUnbuilt(library, registry, repository)) && digest !== digestOf(reference);
-  const isPublished = library.isPublished(reference) && isOffered(library, registry, repository, reference.tag);
+  const isPublished =
+    library.isPublished(reference, earlier) && isOffered(library, registry, repository, reference.tag);
   return isPublished && !isOwn && !CLUSTER_REGISTRY.test(repository) ? imageOf(library, reference) : null;
 }
 

@@ -4,7 +4,7 @@ import type { ParseResult } from '../../lib/go-template/parse-result.ts';
 import type { CommandFact } from '../../protocol/command-report.ts';
 import type { StoreReader } from '../store/store.ts';
 import type { Container, HostFolder, LogLine, Volume } from './container.ts';
-import type { FileTree } from './container-files.ts';
+import type { FileNode, FileTree } from './container-files.ts';
 import type { ContainerNetwork } from './container-network.ts';
 import type { DataLedger } from './data-ledger.ts';
 import type { ImageLibrary } from './image-library.ts';
@@ -56,6 +56,8 @@ export interface RuntimeHost {
   architecture(): string;
   /** Returns what this machine's daemon finds at a registry's `host[:port]`. */
   registryAt(domain: string): RegistryRoute;
+  /** Returns true if a server on any host has locked the file. */
+  isLocked?(file: FileNode): boolean;
   /** Returns true if the disk is full, so that images and containers cannot be created. */
   isDiskFull?(): boolean;
   /** Reports the result of the operation started with `token`. For an exec, the value is its exit code. */

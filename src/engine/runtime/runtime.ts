@@ -165,6 +165,7 @@ export class Runtime {
       finishesOn: (container, signal) =>
         !kernel.earlier.includes('briefConnections') &&
         host.library.finishesOn(container, this.images.ofContainer(container), signal),
+      isLocked: (file) => host.isLocked?.(file) ?? false,
       swarmStore: (container) => host.swarmStore?.(container) ?? null,
       written: (...output) => this.written(...output),
       ended: (container, process, code) => this.processEnded(container, process, code),

@@ -34,3 +34,6 @@ export function imageKind(reference: string): ImageKind {
   // A tag such as `alpine` names only the base.
   return kindIn(name) ?? kindIn(path.at(-2) ?? '') ?? (ofTag === 'shell' ? undefined : ofTag) ?? 'other';
 }
+
+/** Returns true for the image of a registry, which serves the nodes and is no part of an application. */
+export const isRegistryImage = (reference: string): boolean => /(^|\/)registry(:[^/]*)?(@.*)?$/.test(reference);

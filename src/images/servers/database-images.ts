@@ -113,6 +113,30 @@ function mysqlSetting(context: ProgramContext, name: string): string | undefined
   return secretVariable(context, `${prefixOf(context)}_${name}`) ?? secretVariable(context, `MYSQL_${name}`);
 }
 
+/** The releases that an upgrade cannot skip. */
+const MYSQL_STOPS = [5.6, 5.7, 8.0, 8.4];
+
+/** Simplified: from 9 on, only the major version counts. */
+function seriesOf(version: string): number {
+  const series = version === '5' ? 5.7 : Number.parseFloat(version);
+  return series < 9 ? series : Math.floor(series);
+}
+
+/** Returns the lines with which MySQL refuses the data of another release, or null. */
+function versionProblem(written: string, own: string): string | null {
+  const [from, to] = [seriesOf(written), seriesOf(own)];
+  const skipped = MYSQL_STOPS.find((stop) => from < stop && stop < to);
+  if (from <= to && skipped === undefined) return null;
+  const error =
+    from < to
+      ? `Invalid MySQL server upgrade: Cannot upgrade from ${written} to ${own}.`
+      : to < 8 && from >= 8
+        ? 'Table flags are 0 in the data dictionary but the flags in file ./ibdata1 are 0x4800!'
+        : `Invalid MySQL server downgrade: Cannot downgrade from ${written} to ${own}.`;
+  const note = from < to ? `Upgrade to ${skipped!.toFixed(1)} first.` : 'An older release cannot read it.';
+  return `swarmscope: MySQL ${written} has written this data. ${note}\n[ERROR] [InnoDB] ${error}\n[ERROR] [Server] Aborting`;
+}
+
 export const MYSQL: DatabaseImage = {
   name: 'mysql',
   port: 3306,
@@ -133,6 +157,7 @@ export const MYSQL: DatabaseImage = {
         : `[MY-000068] [Server] unknown option '--${removed}'`;
       return `[ERROR] ${error}.\n[ERROR] [MY-010119] [Server] Aborting`;
     }
+    if (data && !context.earlier.includes('standInCode')) return versionProblem(data.version, this.version(context));
     if (data || mysqlSetting(context, 'USER') !== 'root') return null;
     return '[ERROR] [Entrypoint]: MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user';
   },

@@ -2,8 +2,9 @@
  * Postgres and MySQL. They initialize an empty data directory, run the files in `/docker-entrypoint-initdb.d`, and then
  * accept queries. They read their data at the start, and write it after every change.
  *
- * Simplified: nothing locks a data directory, so two servers on one overwrite each other's changes. During an init
- * script the port is open, and other containers are told that the server is starting.
+ * MySQL locks its data. PostgreSQL's lock does not reach other containers, so two servers overwrite each other's changes.
+ *
+ * Simplified: during an init script the port is open, and other containers are told that the server is starting.
  */
 
 import { MARKER_PREFIX } from '../../docker/behaviour/labels.ts';
@@ -29,6 +30,8 @@ export interface DatabaseState extends SqlServer {
   seeded?: RecordCounts;
   /** The shell of the init script that is running. */
   shell: unknown;
+  /** Set while another server has locked the data. */
+  waiting?: { argv: readonly string[]; tries: number } | undefined;
 }
 
 const INITIALISE_TIME: Micros = milliseconds(1400);
@@ -40,6 +43,8 @@ const CONFIG_NOTE = `swarmscope: ${CONFIG_FILES.join(' and ')} are not read, so 
 const CONFIG_TEXT = `# ${CONFIG_NOTE}\n`;
 /** The timer that continues the start. */
 const CONTINUE = 'ready';
+/** InnoDB asks for its lock once a second. */
+const LOCK = { timer: 'lock', interval: milliseconds(1000), tries: 100 };
 /** The prefix of the timer that reports an init script's exit code. */
 const SCRIPT_ENDED = 'script-ended/';
 /** The shell's exit code for syntax that it does not know, such as bash's arrays. */
@@ -55,16 +60,19 @@ export function database(kind: DatabaseImage, initShell: Program): Program<Datab
         context.exit(0);
         return null;
       }
-      const state = open(context, kind, argv);
-      if (typeof state === 'string') return refuse(context, state, 1);
-      context.schedule(state.initFiles ? INITIALISE_TIME : START_TIME, CONTINUE);
-      return state;
+      return begin(context, kind, argv, 0);
     },
-    holds: (state) => (state?.data.tables.length ? { unit: 'row', count: countsOf(state.data).row } : undefined),
+    locks: (state) => (kind === MYSQL && !state?.waiting ? state?.file : undefined),
+    holds: (state) =>
+      state?.data.tables.length && !state.waiting ? { unit: 'row', count: countsOf(state.data).row } : undefined,
     records: (state) =>
-      state && !state.initFiles ? { counts: countsOf(state.data), path: state.file, seeded: state.seeded } : undefined,
+      state && !state.initFiles && !state.waiting
+        ? { counts: countsOf(state.data), path: state.file, seeded: state.seeded }
+        : undefined,
     timer(context, state, timer) {
       if (!state) return;
+      if (timer === LOCK.timer && state.waiting)
+        return void Object.assign(state, begin(context, kind, state.waiting.argv, state.waiting.tries));
       if (timer === SERVE) return serve(context, kind, state);
       if (timer === CONTINUE) return continueStart(context, kind, state, initShell);
       // Any other timer belongs to the shell of the running init script.
@@ -95,6 +103,25 @@ export function database(kind: DatabaseImage, initShell: Program): Program<Datab
       return endsOnSignal(context, state, signal);
     },
   };
+}
+
+/** Starts the server, or asks for the lock again later. It has been refused `tries` times. */
+function begin(
+  context: ProgramContext,
+  kind: DatabaseImage,
+  argv: readonly string[],
+  tries: number,
+): DatabaseState | null {
+  const state = open(context, kind, argv);
+  if (typeof state === 'string') return refuse(context, state, 1);
+  if (!state.waiting) {
+    context.schedule(state.initFiles ? INITIALISE_TIME : START_TIME, CONTINUE);
+    return { ...state, ...(tries > 0 && { waiting: undefined }) };
+  }
+  context.log('stderr', '[ERROR] [InnoDB] Unable to lock ./ibdata1 error: 11');
+  if (tries >= LOCK.tries) return refuse(context, '[ERROR] [Server] Aborting', 1);
+  context.schedule(LOCK.interval, LOCK.timer);
+  return { ...state, waiting: { argv, tries: tries + 1 } };
 }
 
 function countsOf({ tables }: ServerData): { row: number; table: number } {
@@ -132,6 +159,22 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
   if (refusal !== null) return refusal;
   const data = saved ?? newData(context, kind, isKnown);
   if (typeof data === 'string') return data;
+  const server = {
+    port,
+    startedAt: context.now,
+    settings,
+    file,
+    data,
+    shell: null,
+    connections: new Map(),
+    pending: [],
+    busyUntil: 0,
+  };
+  if (kind === MYSQL && !context.earlier.includes('standInCode')) {
+    if (context.isLocked?.(file)) return { ...server, initFiles: null, waiting: { argv, tries: 0 } };
+    // The server upgrades older data, which the older release then refuses.
+    data.version = kind.version(context);
+  }
   // Like the real servers, it refuses to initialize a directory that holds other files.
   const hasOtherFiles = context.files
     .list(directory)
@@ -153,18 +196,7 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
     options.filter((name) => name !== 'port' && name !== 'datadir'),
   );
   const initFiles = saved ? null : (context.files.list(INIT_DIRECTORY) ?? []).filter((name) => !name.startsWith('.'));
-  return {
-    port,
-    startedAt: context.now,
-    settings,
-    file,
-    data,
-    initFiles,
-    shell: null,
-    connections: new Map(),
-    pending: [],
-    busyUntil: 0,
-  };
+  return { ...server, initFiles };
 }
 
 /**

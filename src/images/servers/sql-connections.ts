@@ -69,6 +69,7 @@ function loginOf(line: string): Login | null {
 
 /** Returns why a login is refused, or null. */
 function refusalOf(
+  { earlier }: ProgramContext,
   { data, initFiles }: SqlServer,
   kind: DatabaseImage,
   login: Login,
@@ -85,7 +86,9 @@ function refusalOf(
     return fatal('28000', `role "${user}" does not exist`);
   if (!data.trust && !isTrusted && password !== expected) {
     const denied = `1045 (28000): Access denied for user '${user}'@'${address}' (using password: ${password ? 'YES' : 'NO'})`;
-    return fatal('28P01', `password authentication failed for user "${user}"`, login.dialect && denied);
+    const isMysql = kind.name === 'mysql' && !earlier.includes('standInCode');
+    const message = isMysql ? denied.replace(/^.*?: /, '') : `password authentication failed for user "${user}"`;
+    return fatal('28P01', message, login.dialect && denied);
   }
   if (database === '' || data.databases.includes(database)) return null;
   if (data.skipped.some((word) => /^(database|source|i)$/.test(word))) {
@@ -125,7 +128,7 @@ export function receive(
   const isDriver = login.dialect !== undefined;
   const refusal = server.connections.get(id)?.isDriver
     ? null
-    : refusalOf(server, kind, login, peer.address, script.notes);
+    : refusalOf(context, server, kind, login, peer.address, script.notes);
   // A query without text is a readiness check, which a real server does not log.
   if (refusal) return respond(context, id, refusal, isDriver || text !== '');
   // Touches the file first, so that on a lost NFS mount the query waits before it has changed anything.

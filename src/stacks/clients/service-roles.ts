@@ -1,12 +1,14 @@
 /** Tells from a snapshot which services clients can use, which pass their requests on, and which can be scaled. */
 import { isWebPort } from '../../docker/web-port.ts';
-import { imageKind } from '../../images/kinds/image-kind.ts';
+import { imageKind, isRegistryImage } from '../../images/kinds/image-kind.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 
 const WEB_SERVER = /(^|\/)(nginx|httpd|caddy)[^/]*$/;
 
-export const webPortsOf = ({ ports }: ServiceView): ServiceView['ports'] =>
-  ports.filter(({ protocol, published, target }) => protocol === 'tcp' && published > 0 && isWebPort(target));
+export const webPortsOf = ({ image, ports }: ServiceView): ServiceView['ports'] =>
+  isRegistryImage(image)
+    ? []
+    : ports.filter(({ protocol, published, target }) => protocol === 'tcp' && published > 0 && isWebPort(target));
 
 export const canProxy = ({ image }: ServiceView): boolean => imageKind(image) === 'proxy' || WEB_SERVER.test(image);
 
@@ -19,3 +21,7 @@ export const isDataStore = ({ image }: ServiceView): boolean => ['database', 'qu
 /** A single task with a volume may keep data there, which further replicas would not share. */
 export const isStateless = (service: ServiceView): boolean =>
   !isDataStore(service) && !(service.desired <= 1 && service.mounts?.some(({ type }) => type === 'volume'));
+
+/** Moves registries behind the application's services. */
+export const registriesLast = <T extends { image: string }>(all: readonly T[]): T[] =>
+  all.toSorted((a, b) => Number(isRegistryImage(a.image)) - Number(isRegistryImage(b.image)));

@@ -42,9 +42,9 @@ testSentences([
     says: /^The tasks of db are separate servers on one data folder/,
   },
   {
-    name: 'visitors use a database that is scaled on one node',
+    name: 'further tasks of MySQL wait for its lock, and never become healthy',
     start: 'blog',
     moves: ['visitors 4', 'wait 20', docker('service scale -d blogstack_db=3'), 'wait 20'],
-    says: /^.*on one data folder\. They can overwrite/,
+    says: /^blogstack_db\.\d fails its health check/,
   },
 ]);

@@ -10,7 +10,7 @@ export const words: FindingTextBuilder<'separate-databases'> = ({
     ? {
         symptom: t`The tasks of ${service} are separate servers on one data folder.`,
         cause: t`They can overwrite each other's data.`,
-        details: t`A real server may find the files locked, and fail to start.`,
+        details: t`A server that locks its files, as MySQL does, fails to start instead.`,
       }
     : {
         symptom: t`The tasks of ${service} keep ${count} separate sets of data.`,

@@ -9,6 +9,7 @@ import type { Quorum } from '../../../diagnosis/assessment/quorum.ts';
 import { isIntroduced } from '../../../diagnosis/words/introduced-terms.ts';
 import { toleranceText } from '../../../diagnosis/words/tolerance.ts';
 import { type CaptionText, captionLines, code } from '../../../diagnosis/words/wording.ts';
+import { isRegistryImage } from '../../../images/kinds/image-kind.ts';
 import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import type { ViewId } from '../../state/cluster-store.ts';
@@ -54,6 +55,7 @@ export function describeCluster(cluster: Snapshot, view: ViewId, invites: boolea
     describeFormation(cluster, quorum, invites) ??
     describeUnknownNodes(cluster) ??
     (view === 'raft' ? describeRaft(quorum) : null) ??
+    (invites && !isWatched ? describeLoneRegistry(cluster, view) : null) ??
     describeView(cluster, view, isWatched) ??
     describePlainContainer(cluster) ??
     describeOverview(cluster, invites)
@@ -100,6 +102,17 @@ function describeRaft(quorum: Quorum): CaptionText {
       ? t`${leader} is the leader in term ${term}.`
       : t`${leader} is the leader.`,
     toleranceText({ ...quorum, reachable: quorum.group.length }),
+  );
+}
+
+/** A registry alone is no application yet, so the caption names the first step. */
+function describeLoneRegistry(cluster: Snapshot, view: ViewId): CaptionText | null {
+  const { services } = cluster;
+  if (view !== 'application' && view !== 'cluster') return null;
+  if (services.length !== 1 || !isRegistryImage(services[0]!.image) || describePlainContainer(cluster)) return null;
+  return captionLines(
+    t`Only a registry runs so far.`,
+    t`It hands your images to the nodes. In the editor, press Build and deploy.`,
   );
 }
 

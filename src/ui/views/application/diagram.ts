@@ -4,11 +4,13 @@
  * reference. A workload is a service or a standalone container. A connection sums up the requests from one caller to
  * one name and port.
  */
+
 import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
 import type { EarlyCall } from '../../../protocol/early-call.ts';
 import type { InferredCall } from '../../../protocol/inferred-call.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { registriesLast } from '../../../stacks/clients/service-roles.ts';
 import { earlyCallOn } from '../../state/early-calls.ts';
 import { matchingServices, termsOf } from '../../state/filter.ts';
 import { cutPeers } from '../shared/cut-off.ts';
@@ -245,13 +247,14 @@ class GroupBuilder {
   constructor(shown: readonly WorkloadInfo[], snapshot: Snapshot) {
     this.snapshot = snapshot;
     this.shown = new Set(shown);
-    for (const { stack } of shown) this.groupOf(stack);
+    const ordered = registriesLast(shown);
+    for (const { stack } of ordered) this.groupOf(stack);
     // Lists the voting front end first, then workloads with published ports, because the layout favours the first box.
     const rank = (workload: WorkloadInfo): number => {
       if (workload.takesVotes) return 0;
       return workload.ports.length > 0 ? 1 : 2;
     };
-    for (const workload of shown.toSorted((a, b) => rank(a) - rank(b)))
+    for (const workload of ordered.toSorted((a, b) => rank(a) - rank(b)))
       this.groupOf(workload.stack).boxes.set(workload.ref, { id: workload.ref, kind: 'workload', workload });
   }
 

@@ -1,5 +1,6 @@
 /** Finds the published ports to which the view's "Follow a request" buttons can send a request. */
 import { NOT_HTTP } from '../../../docker/behaviour/settings.ts';
+import { registriesLast } from '../../../stacks/clients/service-roles.ts';
 import type { WorkloadInfo } from './workloads.ts';
 
 /** A published TCP port through which a request can enter the application. */
@@ -14,7 +15,7 @@ export function entryPortsOf(workloads: readonly WorkloadInfo[]): EntryPort[] {
   const mayBeHttp = ({ protocol, target }: WorkloadInfo['ports'][number]): boolean =>
     protocol === 'tcp' && !NOT_HTTP.has(target);
   const hasHttp = workloads.some(({ ports }) => ports.some(mayBeHttp));
-  return workloads.flatMap((workload) =>
+  return registriesLast(workloads).flatMap((workload) =>
     workload.ports
       .filter((port) => (hasHttp ? mayBeHttp(port) : port.protocol === 'tcp'))
       .map(({ published }) => ({

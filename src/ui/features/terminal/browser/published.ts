@@ -1,5 +1,6 @@
 /** Lists the URLs at which services are published, for the Browser's start page. */
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { registriesLast } from '../../../../stacks/clients/service-roles.ts';
 import { entryHost } from '../../../state/entry-host.ts';
 import { formatUrl } from './address.ts';
 
@@ -11,7 +12,7 @@ export interface PublishedUrl {
 /** Returns one URL per published TCP port. */
 export function publishedUrls(snapshot: Snapshot): PublishedUrl[] {
   const meshHost = entryHost(snapshot);
-  return snapshot.services.flatMap(({ id, name, ports }) =>
+  return registriesLast(snapshot.services).flatMap(({ id, name, ports }) =>
     ports
       .filter(({ protocol }) => protocol === 'tcp')
       .flatMap(({ published, target, mode }) => {
