@@ -42,9 +42,11 @@ test('the starter breaks three promises, and its remedies lead to all five', SLO
 test('a pinned database keeps its data, but does not survive its node until it moves to NFS', LONG, async () => {
   const stack = await starter();
   await stack.apply((await stack.remedies(await stack.check())).remedies[1]);
+  await stack.run('curl -s -d text=tea localhost:8080');
   const pinned = await stack.check();
   expect(statesOf(pinned).slice(1, 3)).toEqual(['broken', 'kept']);
   await stack.apply((await stack.remedies(pinned)).remedies[0]);
+  await stack.run('curl -s -d text=tea localhost:8080');
   expect(statesOf(await stack.check()).slice(1, 3)).toEqual(['kept', 'kept']);
 });
 
