@@ -6,11 +6,16 @@ import type { Failure } from '../../protocol/failure-test.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import type { Baseline } from './baseline.ts';
 import type { LostMarker } from './data-markers.ts';
-import type { Exit } from './failures/exits.ts';
 import type { Plan } from './plan.ts';
 import type { Observation } from './plan-watch.ts';
 import type { Subject } from './subjects.ts';
 import type { Writer } from './writers.ts';
+
+/** What a container has left behind. */
+export interface Exit {
+  log?: readonly string[];
+  failedCheck?: string;
+}
 
 export interface Evidence extends Observation {
   plan: Plan;

@@ -5,13 +5,8 @@ import { mostRelevantLine } from '../../../diagnosis/facts/situation/slot-failur
 import type { Failure, FilePlace } from '../../../protocol/failure-test.ts';
 import type { World } from '../../../sandbox/simulation/world.ts';
 import type { Baseline } from '../baseline.ts';
-import type { Evidence } from '../evidence.ts';
+import type { Evidence, Exit } from '../evidence.ts';
 import type { Subject } from '../subjects.ts';
-
-export interface Exit {
-  log?: readonly string[];
-  failedCheck?: string;
-}
 
 /** Returns the service's latest exit with an error since the last deployment. */
 export function lastExit(world: World, serviceId: string): Exit | undefined {
