@@ -5,7 +5,7 @@ import { test } from './support/swarm-page.ts';
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
-test('the first broken promise can be watched, and its remedy keeps it @long', async ({ swarm }) => {
+test('the first broken promise can be watched, and its remedy leads to the next @long', async ({ swarm }) => {
   test.slow();
   const { page } = swarm;
   const button = (name: string) => page.getByRole('button', { name, exact: true });
@@ -29,6 +29,7 @@ test('the first broken promise can be watched, and its remedy keeps it @long', a
   await button('Store it on NFS').click();
   await expect(page.getByRole('region', { name: 'Changes to notes/stack.yml' })).toContainText('type: nfs');
   await button('Apply and deploy').click();
-  await expect(promises).toContainText('Keeps its data: kept', patience);
+  // The new volume is empty, which leaves the promise open.
+  await expect(promises).toContainText('Keeps its data: not tested', patience);
   await expect(swarm.caption).toContainText('Visitors get errors while app is updated', patience);
 });
