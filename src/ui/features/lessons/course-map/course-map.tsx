@@ -24,11 +24,11 @@ export function CourseMap({ progress, children }: { progress: Progress; children
           <LessonRow key={lesson.id} lesson={lesson} progress={progress} isCard />
         ))}
       </ol>
-      <div className="mt-2 flex flex-wrap items-center gap-x-3 gap-y-1">
-        <MyAppButton />
+      <div className="mt-2 flex flex-wrap-reverse items-center gap-x-3 gap-y-1">
+        <h3 className="mr-auto text-prominent font-[650]">{t`Further lessons and exercises, all optional`}</h3>
         <p className="text-t2">{t`Build a Node.js app, and make it survive failures.`}</p>
+        <MyAppButton />
       </div>
-      <h3 className="mt-3 mb-1 text-prominent font-[650]">{t`Further lessons and exercises, all optional`}</h3>
       <div className="grid grid-cols-[repeat(auto-fit,minmax(210px,1fr))] gap-x-6">
         {tracks.map(({ title, chapters, lessons }) => {
           const hasExercises = isPuzzle(lessons[0]!.id);
