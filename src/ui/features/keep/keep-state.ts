@@ -101,6 +101,8 @@ export function beginKeeping(recapOf: RecapOf): void {
   set({ ...EMPTY, privateValues: savedDraft()?.privateValues ?? false });
   void read((lecture) => {
     const saved = savedDraft();
+    // After a reload, the draft arrives a moment later than its cluster.
+    if (saved && saved.privateValues !== false && get().privateValues === false) return beginKeeping(recapOf);
     const ids = chapterIdsOf(lecture);
     const hash = fnv(JSON.stringify([ids, lecture.actions]));
     // The stored lesson stays as it is if the lecture has gone on, because students may have it, or if it was changed in
@@ -167,6 +169,7 @@ async function read(onRead?: (lecture: Lecture) => void): Promise<void> {
   );
   if (!lecture) return;
   onRead?.(lecture);
+  if (awaited?.plan === READING) return;
   set({ lecture });
   update();
 }
