@@ -13,10 +13,12 @@ import {
   noteFixes,
   useFailureTest,
 } from '../state/failure-test.ts';
+import { endEditors } from '../state/open-editors.ts';
 import { typeCommand } from '../state/terminal-sessions.ts';
 import { call } from '../state/worker-client.ts';
 import { refreshFiles, useWorkspace } from '../state/workspace.ts';
 import { leaveExperiment, runFailureTest, withTestErrorReport } from './failure-test.ts';
+import { setPlayingMeanwhile } from './time-control.ts';
 
 interface Rewrite extends FixedFiles {
   /** The fixes that can be undone afterwards. */
@@ -67,8 +69,12 @@ async function deployAndTest(prepare: (applied: readonly AppliedFix[]) => Promis
     await refreshFiles();
     const end = waitForCommandEnd(host, command);
     keepLowUntil(end);
+    endEditors(host);
     typeCommand(host, command);
-    if ((await end) !== 0) throw new Error(t`The stack was not deployed. The terminal shows why.`);
+    // A deployment takes time, and the test waits for it.
+    const restorePlayback = setPlayingMeanwhile(true);
+    if ((await end.finally(restorePlayback)) !== 0)
+      throw new Error(t`The stack was not deployed. The terminal shows why.`);
   });
   if (useCluster.getState().sessionNumber !== sessionNumber) return;
   endRedeployment();

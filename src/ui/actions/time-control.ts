@@ -107,11 +107,14 @@ function clampSpeed(speed: number): number {
 }
 
 /** Pauses behind a screen that covers the page. Returns a function that lets time go on, if it was playing. */
-export function pauseMeanwhile(): () => void {
+export const pauseMeanwhile = (): (() => void) => setPlayingMeanwhile(false);
+
+/** Plays or pauses. The returned function restores the state before, unless another cluster has been opened. */
+export function setPlayingMeanwhile(wanted: boolean): () => void {
   const { playing } = requestedPlayback(useCluster.getState());
   const { sessionNumber } = useCluster.getState();
-  if (playing) setPlaying(false);
+  if (playing !== wanted) setPlaying(wanted);
   return () => {
-    if (playing && useCluster.getState().sessionNumber === sessionNumber) setPlaying(true);
+    if (playing !== wanted && useCluster.getState().sessionNumber === sessionNumber) setPlaying(playing);
   };
 }
