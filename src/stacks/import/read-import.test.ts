@@ -176,6 +176,9 @@ it('does not count what a real swarm ignores too as a difference', async () => {
 });
 
 it('names the servers that the code needs and a new stack file lacks', async () => {
-  const files = { 'app.js': '', 'package.json': '\ufeff{ "dependencies": { "express": "5", "redis": "5", "pg": "8" } }' };
+  const files = {
+    'app.js': '',
+    'package.json': '\ufeff{ "dependencies": { "express": "5", "redis": "5", "pg": "8" } }',
+  };
   expect((await imported({ files, buildsCode: true })).plan.notes.join()).toMatch(/uses PostgreSQL, Redis, but/);
 });

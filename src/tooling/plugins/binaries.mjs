@@ -4,7 +4,12 @@ import { bundleGuest, nodeGuest } from './node-guest.mjs';
 import { SQL_PACKAGES, sqlBinaries } from './sql-binaries.mjs';
 
 /** Returns the packages that are shipped this way, so that no chunk names them. */
-export const binaryPackages = async () => ['jq-wasm', 'quickjs-wasi', ...SQL_PACKAGES, ...(await bundleGuest()).packages];
+export const binaryPackages = async () => [
+  'jq-wasm',
+  'quickjs-wasi',
+  ...SQL_PACKAGES,
+  ...(await bundleGuest()).packages,
+];
 
 /** @type {import('rolldown').Plugin[]} */
 export const binaries = [
