@@ -218,3 +218,14 @@ test('a new cluster that is forced has only one manager', async () => {
     expect.arrayContaining(['The catch: only one manager would remain, so the swarm could not survive its loss.']),
   ]);
 });
+
+test('moving a database out of the way is not called a dodge, since its data stays behind', async () => {
+  const setup = [
+    'docker service create --name db --constraint node.hostname==node4 --mount src=data,dst=/data redis:7 --appendonly yes',
+    'node4: docker exec $(docker ps -qf name=db) redis-cli set a 1',
+  ];
+  const move = 'docker service update --constraint-rm node.hostname==node4 --constraint-add node.hostname==node5 db';
+  const unpin = 'docker service update --constraint-rm node.hostname==node4 db';
+  const verdict = verdictOf(await ask(KILL, 'before', move, FEW, [...setup, unpin]));
+  expect(verdict).toMatchObject({ is: 'worse', headline: 'Worse: db would leave 1 key behind on node4.' });
+});

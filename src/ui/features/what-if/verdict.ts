@@ -4,6 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import { interruptionText } from '../../../diagnosis/what-if/caveats.ts';
+import { dataHarmText } from '../../../diagnosis/what-if/data-words.ts';
 import { type Difference, differencesOf, isMoreFrequent, withdrawnIn } from '../../../diagnosis/what-if/differences.ts';
 import { shortList } from '../../../diagnosis/words/wording.ts';
 import { HARMS, isGrave } from '../../../protocol/outcome.ts';
@@ -12,7 +13,7 @@ import { chartedMeasures, luckText, nodesIn, roughly } from './answer-words.ts';
 import { type Contrast, isUsual, medianOf } from './contrast.ts';
 import { graveContrasts } from './grave-contrasts.ts';
 import { isCutOff, lesserContrasts } from './lesser-contrasts.ts';
-import { calledInVain } from './reasons.ts';
+import { calledInVain, lossReason } from './reasons.ts';
 import { risksOf } from './risks.ts';
 
 export interface Verdict {
@@ -134,6 +135,13 @@ function evaded(unchanged: Variant, changed: Variant, { contrasts = [] }: Judgem
     isUsual(unchanged.runs, isHit) && !isUsual(changed.runs, isHit);
   const hit = new Set(unchanged.runs.flatMap((run) => run.hit));
   const missed = [...hit].filter((service) => isSpared((run) => run.hit.includes(service)));
+  // The fault would have done the same harm, but the change does it for certain.
+  const loss = changed.losses.find(({ service }) => missed.includes(service));
+  if (loss) {
+    const reason = lossReason(loss);
+    const rest = [t`Making the change replaces the task that has the data. ${reason}`];
+    return { is: 'worse', headline: worse(dataHarmText(loss)), rest, told: [loss.service] };
+  }
   const advice = t`That helps only if you know which node will fail, as before maintenance.`;
   if (missed.length > 0) {
     const services = shortList(missed);
