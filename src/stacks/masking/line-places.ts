@@ -6,6 +6,7 @@ import { type Command, forEachChild, type Redirection, type SyntaxNode, type Wor
 import { parseShell } from '../../lib/shell/syntax.ts';
 import { quoteForTrace } from '../../lib/text/quoting.ts';
 import { asSetting, dockerArguments, httpArguments, type WordMap } from './client-arguments.ts';
+import { PRINTED_WORDS } from './known-fields.ts';
 import {
   type Edit,
   INPUT,
@@ -16,6 +17,8 @@ import {
   settingPlace,
   withEdits,
 } from './place.ts';
+import { variablesIn } from './templates.ts';
+import { type IsKnown, unsentEdits } from './unsent-words.ts';
 
 const listOf = (words: string): readonly string[] => words.trim().split(/\s+/);
 
@@ -24,12 +27,14 @@ const HTTP_CLIENTS = listOf('curl wget ab hey');
 const CLIENTS =
   listOf(`docker docker-compose docker-machine ssh scp systemctl service journalctl iptables ufw tc ip ping
   nc dig nslookup getent poweroff reboot shutdown halt exportfs timedatectl date kill pkill ${HTTP_CLIENTS.join(' ')}`);
-/** These keep their words in a line whose request has succeeded. */
+/** These send nothing, so a request in the same line does not vouch for their words. */
 const HELPERS =
   listOf(`echo printf sleep seq cd pushd popd ls cat mkdir rmdir rm cp mv touch tar chmod test [ true false :
   wait source . set unset shift break continue exit hostname tee nano vi vim edit pwd clear jobs fg base64`);
-/** So do these, if a pipe feeds them. */
+/** The same holds for these, if a pipe feeds them. */
 const FILTERS = listOf('grep egrep awk sed jq head tail cut sort uniq wc tr column tac paste less more');
+/** These take numbers. */
+const COUNTERS = listOf('sleep seq');
 const DECLARATIONS = listOf('export declare local readonly');
 /** These run the rest of their words, after this many of their own. */
 const WRAPPERS: Readonly<Record<string, number>> = {
@@ -58,25 +63,30 @@ export interface LineWords {
   /** The folders that it changes to. They exist if it has succeeded, and are names then. */
   folders: string[];
   hasClient: boolean;
+  /** The variables that it fills into the names and images of its requests. */
+  sent: string[];
 }
 
 /** `isKnown` says whether a word is a name, or a word of the commands in published content. */
-export function mapLine(line: string, place: Place, isKnown: (word: string) => boolean, rewrite: Rewrite): string {
+export function mapLine(line: string, place: Place, isKnown: IsKnown, rewrite: Rewrite): string {
   const { loose, opaque, folders, hasClient } = readLine(line, (text) => text);
   const inside = (inner: Rewrite): string => readLine(line, inner).text;
   const isAccountedFor =
     opaque.length === 0 &&
     ((place.isSuccessful && hasClient) ||
       loose.every((word) => isKnown(word) || (place.isSuccessful && folders.includes(word))));
-  if (isAccountedFor) return rewrite(inside(rewrite), { kind: 'typed' });
+  if (isAccountedFor)
+    return rewrite(readLine(line, rewrite, place.isSuccessful && hasClient ? isKnown : undefined).text, {
+      kind: 'typed',
+    });
   // The line's error may quote any of its words.
   if (!place.isSuccessful) for (const word of loose) if (!isKnown(word)) rewrite(word, { kind: 'quote' });
   return rewrite(line, { ...place, kind: 'value', holder: { kind: 'line', name: 'typed line' }, inside });
 }
 
-/** Rewrites the values of a line, and lists its other words. */
-export function readLine(line: string, rewrite: Rewrite, depth = 0): LineWords {
-  const reader = new LineReader(line, rewrite, depth);
+/** Rewrites the values of a line, and lists its other words. An unknown word that is in no request is a value. */
+export function readLine(line: string, rewrite: Rewrite, isKnown: IsKnown = () => true, depth = 0): LineWords {
+  const reader = new LineReader(line, rewrite, isKnown, depth);
   const parsed = parseShell(line);
   if (parsed.ok && depth < MAX_DEPTH) reader.read(parsed.script, { to: 'screen' }, false);
   else reader.words.opaque.push(line);
@@ -116,18 +126,23 @@ function piecesOf(word: Pick<Word, 'value' | 'parts'>): string[] {
   return (word.parts?.map(literal).join('') ?? word.value).split('\0');
 }
 
+const argumentOf = (program: string): Place => ({ kind: 'value', holder: { kind: 'argument', name: program } });
+
 const withEscapes = (text: string): string => text.replaceAll('\\n', '\n').replaceAll('\\t', '\t');
 
 class LineReader {
   readonly edits: Edit[] = [];
-  readonly words: Omit<LineWords, 'text'> = { loose: [], opaque: [], folders: [], hasClient: false };
+  readonly words: Omit<LineWords, 'text'> = { loose: [], opaque: [], folders: [], hasClient: false, sent: [] };
+  readonly #sentWords = new Set<string>();
   readonly #line: string;
   readonly #rewrite: Rewrite;
+  readonly #isKnown: IsKnown;
   readonly #depth: number;
 
-  constructor(line: string, rewrite: Rewrite, depth: number) {
+  constructor(line: string, rewrite: Rewrite, isKnown: IsKnown, depth: number) {
     this.#line = line;
     this.#rewrite = rewrite;
+    this.#isKnown = isKnown;
     this.#depth = depth;
   }
 
@@ -146,8 +161,20 @@ class LineReader {
         this.#redirects(node.redirects, redirected, 'input');
         return this.read(node.command, redirected, isFed);
       }
+      case 'For': {
+        const { name, wordlist = [], body } = node;
+        const before = this.words.sent.length;
+        this.#loose(name);
+        this.read(body, output, isFed);
+        for (const word of wordlist) {
+          this.#loose(word);
+          if (!this.words.sent.includes(name.value, before)) this.#unsent([word], settingPlace('variable', name.value));
+        }
+        return;
+      }
       case 'Word':
-        return this.#loose(node);
+        this.#loose(node);
+        return this.#unsent([node], argumentOf('bash'));
       default:
         return forEachChild(node, (child) => this.read(child, output, isFed));
     }
@@ -181,7 +208,7 @@ class LineReader {
       let [at, own] = [script, isRemote ? 2 : (WRAPPERS[program] ?? 0)];
       for (; at < args.length && (texts[at]!.startsWith('-') || own-- > 0); at++)
         if (WRAPPER_OPTION.test(texts[at]!)) at++;
-      for (const word of args.slice(0, at)) this.#loose(word);
+      for (const word of args.slice(0, at)) this.#sent(word);
       const rest = args.slice(at);
       if (rest.length === 1 && /\s/.test(rest[0]!.value)) this.#nested(rest[0]!);
       else if (rest.length > 0) this.#run(rest, output, isFed);
@@ -203,19 +230,51 @@ class LineReader {
       for (const word of args) if (piecesOf(word).join('') !== '') this.words.opaque.push(word.value);
       // Its name may be a password that was typed at the wrong prompt.
       this.#loose(name!);
+      if (!FILTERS.includes(program)) this.#unsent([name!], argumentOf('bash'));
     }
+    if (!CLIENTS.includes(program)) return this.#helper(program, args);
     const maps =
       program === 'docker' ? dockerArguments(texts) : HTTP_CLIENTS.includes(program) ? httpArguments(texts) : [];
     for (const [index, word] of args.entries()) {
       const map = maps[index];
       if (map) this.#map(word, map);
-      else this.#loose(word);
+      else this.#sent(word);
     }
+  }
+
+  #helper(program: string, args: readonly Word[]): void {
+    for (const word of args) this.#loose(word);
+    if (program === 'cd' || program === 'pushd') return;
+    if (program === 'echo') return this.#unsent(args, argumentOf(program));
+    // `grep web-$i` looks for a name that the line has sent.
+    const unsent = args.filter(({ value }) => !this.#sentWords.has(value));
+    const isKnown: IsKnown = (word) =>
+      this.#isKnown(word) ||
+      (word.startsWith('-') && (word.length <= 4 || word.startsWith('--'))) ||
+      (FILTERS.includes(program) && PRINTED_WORDS.has(word.toLowerCase())) ||
+      (COUNTERS.includes(program) && Number.isFinite(Number(word)));
+    for (const word of unsent) this.#unsent([word], argumentOf(program), isKnown);
+  }
+
+  #unsent(words: readonly Word[], place: Place, isKnown = this.#isKnown): void {
+    this.edits.push(...unsentEdits(words, isKnown, (text) => this.#rewrite(text, place)));
+  }
+
+  #sent(word: Word): void {
+    this.#loose(word);
+    this.#sentWords.add(word.value);
+    this.words.sent.push(...variablesIn(word.value));
   }
 
   /** A command line in one word, as `ssh` and `bash -c` take it. */
   #nested(word: Word): void {
-    const { text, loose, opaque, hasClient } = readLine(word.value, this.#rewrite, this.#depth + 1);
+    const { text, loose, opaque, hasClient, sent } = readLine(
+      word.value,
+      this.#rewrite,
+      this.#isKnown,
+      this.#depth + 1,
+    );
+    this.words.sent.push(...sent);
     this.words.loose.push(...loose);
     this.words.opaque.push(...opaque);
     this.words.hasClient ||= hasClient;
@@ -267,6 +326,7 @@ class LineReader {
   #map(word: Word, map: WordMap): void {
     const expansions = this.#expansionsOf(word);
     const rewrite: Rewrite = (text, place) => {
+      if (place.kind === 'image') this.words.sent.push(...variablesIn(text));
       const pieces = expansions.reduce((rest, expansion) => rest.replaceAll(expansion, '\0'), text).split('\0');
       if (pieces.length === 1) return this.#rewrite(text, place);
       return pieces.join('').trim() === '' || place.kind === 'image' ? text : this.#rewrite(text, { ...place, pieces });

@@ -58,9 +58,16 @@ const typed = (command: string, exit: number): string => {
 };
 
 test.each([
-  'for i in 2 3; do echo "joining node$i"; ssh node$i docker swarm join --token $TOKEN node1:2377; sleep 2; done',
+  'for i in 2 3; do echo "«joining node»$i"; ssh node$i docker swarm join --token $TOKEN node1:2377; sleep 2; done',
   'TOKEN=$(docker swarm join-token -q worker)',
-  "docker service ps web --format '{{.Node}}' | grep -c running-now",
+  "docker service ps web --format '{{.Node}}' | grep -c «running-now»",
+  'echo "«the root password is otter»" && docker service ls',
+  'echo «open the otter»; docker service ls | grep -iv «heron» | grep Running | head -20; «badger»',
+  'for p in «otter» «heron»; do echo "«student pw» $p: $(docker service ls -q)"; done',
+  'for n in otter heron; do ssh node2 "docker service create --name my-$n nginx; echo «badger»"; done',
+  'for v in 1.25.4 1.26.1; do docker service update --image nginx:$v web; sleep 0.25; done',
+  'for i in {1..20} $(seq 1000) «{otter,heron}»; do [ $i != «badger» ] && docker ps | wc -l; done',
+  'cd /opt/mine && docker stack deploy -c app.yml mine',
   "docker service create --replicas 7 -e PIN=«7» '--env=A=«b c»' --constraint node.labels.a==otter alpine «nap» «7»",
   'docker run -dit --name mine --health-cmd "«true otter»" -p 81:80 nginx; docker exec -u me mine «unlock»',
   'docker node update --label-add rack=otter node1; docker login -u «me» -p «ab»',

@@ -43,6 +43,8 @@ const PLACES = [
   "echo '§' | docker secrte create pw -",
   'x¤',
   'docker node ls # §',
+  "echo '§' && docker node ls | grep -v '§'",
+  `for p in '§' ¤; do echo "¤ $p"; docker node ls -q; done`,
   "docker login -u 'x¤@example.com' -p '§'",
   'docker service inspect x¤',
   'docker service create -d --network x¤ nginx',
