@@ -1,9 +1,18 @@
 /** A lesson that fails because of a placeholder must not be handed out. */
 import { t } from '@lingui/core/macro';
 import { shortList } from '../../../diagnosis/words/wording.ts';
+import type { SharedItem } from '../../../protocol/import.ts';
 import type { Lecture, LectureDifference } from '../../../protocol/kept-lecture.ts';
 import { labelOf } from '../../components/value-label.ts';
 import type { Verdict } from './verdict.ts';
+
+/** Lists the lecture's values. Those of a command that fails in the lesson are needed too. */
+export function valuesOf(lecture: Lecture | null, difference: LectureDifference | null | undefined): SharedItem[] {
+  const failed: readonly string[] = (difference?.is === 'fails' && difference.move.match(/placeholder\d+/g)) || [];
+  return (lecture?.contents ?? []).map((item) =>
+    failed.includes(item.placeholder ?? '') ? { ...item, isNeeded: true } : item,
+  );
+}
 
 /** Returns a verdict that names the values, or null if the replay's difference has another cause. */
 export function missingValuesVerdict(
@@ -11,10 +20,7 @@ export function missingValuesVerdict(
   difference: LectureDifference | null | undefined,
 ): Verdict | null {
   if (!difference) return null;
-  const failed: readonly string[] = (difference.is === 'fails' && difference.move.match(/placeholder\d+/g)) || [];
-  const missing = (lecture?.contents ?? []).filter(
-    ({ is, isNeeded, placeholder = '' }) => is === 'replaced' && (isNeeded || failed.includes(placeholder)),
-  );
+  const missing = valuesOf(lecture, difference).filter(({ is, isNeeded }) => is === 'replaced' && isNeeded);
   if (missing.length === 0) return null;
   const names = shortList([...new Set(missing.map(labelOf))]);
   return {

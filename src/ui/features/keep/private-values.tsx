@@ -5,9 +5,10 @@ import { Checkbox } from '../../components/fields.tsx';
 import { ValueChoice } from '../../components/value-list.tsx';
 import { setPrivateValues, useKeep } from './keep-state.ts';
 import { includedIn } from './masked-draft.ts';
+import { valuesOf } from './missing-values.ts';
 
 export function PrivateValues(): JSX.Element | null {
-  const { lecture, privateValues, hasMaskedTexts } = useKeep();
+  const { lecture, privateValues, hasMaskedTexts, replayed } = useKeep();
   if (!lecture || !(lecture.contents || hasMaskedTexts || privateValues === true)) return null;
   const hasPlaceholders = privateValues !== true;
   const included = Array.isArray(privateValues) ? privateValues : includedIn(lecture);
@@ -23,7 +24,7 @@ export function PrivateValues(): JSX.Element | null {
       </Checkbox>
       {hasMaskedTexts && hasPlaceholders && <p>{t`They are also replaced in the texts that you have written.`}</p>}
       {hasPlaceholders ? (
-        <ValueChoice items={lecture.contents ?? []} included={included} onChange={setPrivateValues} />
+        <ValueChoice items={valuesOf(lecture, replayed?.difference)} included={included} onChange={setPrivateValues} />
       ) : (
         <p className="font-semibold text-danger">{t`Anyone who gets the lesson can read your passwords and keys.`}</p>
       )}
