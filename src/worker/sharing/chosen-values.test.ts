@@ -28,7 +28,7 @@ test('the typed commands of a What if question leave neither by its link nor by 
 
 test('the reported cases leave neither by Share nor by watch', async () => {
   const { port, swarm } = await open();
-  const cases = JSON.parse(readFileSync('src/testing/testdata/cases/private-values.json', 'utf8'));
+  const cases = JSON.parse(readFileSync('src/testing/testdata/private-values.json', 'utf8'));
   for (const { flags, command = `docker service create -d ${flags} nginx` } of cases) await swarm.run('node1', command);
   const { response } = await port.call<'request'>({
     call: 'request',
