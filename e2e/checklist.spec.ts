@@ -16,6 +16,8 @@ test('the first broken promise can be watched, and its remedy leads to the next 
   await expect(promises).toBeHidden();
   await button('Build and deploy').click();
   await swarm.advanceUntil('the deployment', ({ commands }) => commands?.file !== undefined, 300);
+  // The caption tells the deployment first.
+  await swarm.advance(90);
   await expect(swarm.caption).toContainText('db loses its data', patience);
   await expect(page.locator('.cm-marked')).toContainText('data:/var/lib/postgresql');
   await expect(page.getByRole('button', { name: /^Pin db to node/ })).toBeVisible(patience);
@@ -28,7 +30,10 @@ test('the first broken promise can be watched, and its remedy leads to the next 
 
   await button('Store it on NFS').click();
   await expect(page.getByRole('region', { name: 'Changes to notes/stack.yml' })).toContainText('type: nfs');
+  const deployedAt = (await swarm.snapshot()).commands!.file!.at;
   await button('Apply and deploy').click();
+  await swarm.advanceUntil('the remedy', ({ commands }) => commands!.file!.at !== deployedAt, 300);
+  await swarm.advance(90);
   // The new volume is empty, which leaves the promise open.
   await expect(promises).toContainText('Keeps its data: not tested', patience);
   await expect(swarm.caption).toContainText('Visitors get errors while app is updated', patience);

@@ -84,5 +84,6 @@ export const markReportOutdated = (): void =>
   set(({ result }) => ({ result: result && { ...result, isOutdated: true } }));
 
 export const beginRedeployment = (): void => set({ isDeploying: true, error: '' });
-export const noteFixes = (applied: readonly AppliedFix[]): void => set({ applied });
+/** The report is dropped, because its files have changed. */
+export const noteFixes = (applied: readonly AppliedFix[]): void => set({ applied, result: null });
 export const endRedeployment = (): void => set({ isDeploying: false });
