@@ -27,8 +27,11 @@ export function showKeys(keys: readonly string[]): void {
 const isShown = (key: string): boolean =>
   shownKeys.some((shown) => (shown.endsWith('*') ? key.startsWith(shown.slice(0, -1)) : key === shown));
 
+/** The types of a volume that stays on its node. They count as names, or a lost node's data would go unmentioned. */
+export const LOCAL_FILE_SYSTEMS = ['none', 'bind', 'ext2', 'ext3', 'ext4', 'xfs', 'btrfs', 'zfs'];
+
 export const valuesIn = (objects: unknown, names: Iterable<string> = []): PrivateValues =>
-  new PrivateValues(objects, { isReal: true, names, isShown });
+  new PrivateValues(objects, { isReal: true, names: [...names, ...LOCAL_FILE_SYSTEMS], isShown });
 
 /** Returns a masked copy of JSON. It may repeat the values of `beside`, and mention `names`. */
 export function mask(value: unknown, { names, beside }: { names?: Iterable<string>; beside?: unknown } = {}): unknown {

@@ -17,7 +17,7 @@ import type {
 import { ENDED_STATES, labelFields, policyFields, TASK_STATES } from '../../protocol/snapshot.ts';
 import { claimFields } from '../../protocol/task-claims.ts';
 import { flag, idOf, inner, labels, list, number, text, texts, time, word } from '../../protocol/untrusted.ts';
-import { mask } from './mask-objects.ts';
+import { LOCAL_FILE_SYSTEMS, mask } from './mask-objects.ts';
 import { type SpecSummary, summariseSpec } from './spec-changes.ts';
 
 /** A node as the store of the watched swarm has it. */
@@ -162,7 +162,7 @@ function mayHoldLocalData(mount: Fields): boolean {
   const driver = inner(inner(mount, 'VolumeOptions'), 'DriverConfig');
   const isOnDisk =
     /^(local.*)?$/.test(text(driver, 'Name')) &&
-    /^(none|bind|ext\d|xfs|btrfs|zfs)?$/.test(text(inner(driver, 'Options'), 'type'));
+    ['', ...LOCAL_FILE_SYSTEMS].includes(text(inner(driver, 'Options'), 'type'));
   return text(mount, 'Type') === 'volume' && text(mount, 'Source') !== '' && !flag(mount, 'ReadOnly') && isOnDisk;
 }
 
