@@ -18,8 +18,8 @@ const ASSIGNMENT =
 export class ProjectFiles {
   readonly #named = new Map<string, 'env_file' | 'secret'>();
   readonly #secrets: ReadonlySet<string>;
-  /** These leave inside the names that they are filled into. */
-  readonly #variablesOfNames = new Set<string>();
+  /** These are filled into names. The entry is true if all of those are local. */
+  readonly #variablesOfNames = new Map<string, boolean>();
 
   /** `secrets` are the contents of secrets, wherever they came from. */
   constructor(files: readonly (readonly [path: string, text: string])[], secrets: readonly string[]) {
@@ -27,7 +27,8 @@ export class ProjectFiles {
     for (const text of new Set(files.flatMap(([path, text]) => (isStack(path, text) ? text : [])))) {
       for (const { is, path } of namedPaths(text, () => undefined))
         if (is === 'env_file' || is === 'secret') this.#named.set(nameOf(`/${path}`), is);
-      for (const name of variablesOfNames(text)) this.#variablesOfNames.add(name);
+      for (const { name, isLocal } of variablesOfNames(text))
+        this.#variablesOfNames.set(name, isLocal && this.#variablesOfNames.get(name) !== false);
     }
   }
 
@@ -63,6 +64,7 @@ export class ProjectFiles {
         ...settingPlace('variable', name!),
         isInEnvFile: true,
         isFilledIn: this.#variablesOfNames.has(name!),
+        isLocal: this.#variablesOfNames.get(name!) === true,
       };
       const masked = written.startsWith("'") ? rewrite(value, place) : mapTemplate(value, place, rewrite);
       // The import sets what Docker has taken for the name of a variable.

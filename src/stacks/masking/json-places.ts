@@ -77,13 +77,10 @@ class Walk {
     if (Array.isArray(value))
       return key === 'inputs' ? this.#inputs(value, around) : value.map((item) => this.any(item, key, parent, around));
     const fields = value as Fields;
-    if (key === 'files' || key === 'paths') return this.#files(fields, around);
-    if (key === 'directories') {
-      for (const path of Object.keys(fields)) this.#rewrite(path, NAME);
-      return fields;
-    }
+    if (key === 'files' || key === 'paths') return this.#keysAsNames(this.#files(fields, around));
+    if (key === 'directories') return this.#keysAsNames(fields);
     if (key === 'headers') return mapValues(fields, (part, name) => this.#header(name, part, around));
-    if (key === 'choices') return mapValues(fields, (part, id) => this.#assumed(id, part));
+    if (key === 'choices') return this.#keysAsNames(mapValues(fields, (part, id) => this.#assumed(id, part)));
     if (key === 'corrections') return mapValues(fields, (part) => this.#correction(fieldsOf(part)));
     if (known.BY_NAME.has(key)) return mapValues(fields, (part) => this.any(part, 'entries', fields, around));
     if (known.ECHOES.has(key)) return this.#all(value, { kind: 'echo' });
@@ -91,6 +88,10 @@ class Walk {
     const inside = surroundingsOf(fields, key, key === 'body' && around.path ? { ...around, isBody: true } : around);
     const mapped = mapValues(fields, (part, name) => this.any(part, name, fields, inside));
     return key === 'query' ? { ...mapped, ...this.#queriedImage(fields) } : mapped;
+  }
+
+  #keysAsNames(fields: Fields): Fields {
+    return Object.fromEntries(Object.entries(fields).map(([key, part]) => [this.#rewrite(key, NAME), part]));
   }
 
   /** A service's row in the summary has its image as the second word. */
@@ -141,7 +142,7 @@ class Walk {
     if (known.SECRETS.has(key)) return loginPlace(key === 'username' ? 'user' : 'password', registryOf(parent));
     if (known.ECHOES.has(key) || (key === 'name' && 'at' in parent)) return { kind: 'echo' };
     if (known.OWN_NAMES.has(key) || (/^(name|address)$/.test(key) && ('address' in parent || 'image' in parent)))
-      return { kind: 'own-name' };
+      return { kind: 'own-name', isLocal: key === 'Hostname' || (key === 'Target' && 'Type' in parent) };
     switch (key) {
       case 'Image':
       case 'image':

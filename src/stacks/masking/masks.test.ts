@@ -21,7 +21,7 @@ test.each([
   ],
   ['.env', "‹\ufeff›A='«a b»'\r\nB=«c3po»\r\n"],
   ['.env', 'A=${B}\nC=«x${B}y»\nD=${B:-«otter»}'],
-  ['s.yml', 'environment: [COLOR=«mauve», HOST=shop_db, PASSED, "URL=«postgres://me:${PW}@db»", A=$B]‹ # otter›'],
+  ['s.yml', 'environment: [COLOR=«mauve», HOST=shop_db, «PASSED», "URL=«postgres://me:${PW}@db»", A=$B]‹ # otter›'],
   ['s.yml', 'environment:‹\n      # otter›\n      PIN: «1234»\n      B: "${B:-«otter»}"\n    ports: ["8080:80"]'],
   ['s.yml', 'command: «redis-server» «--requirepass» «sesam»'],
   ['s.yml', 'healthcheck: { test: [CMD, «mysqlping», «-potter»], interval: 7s }'],

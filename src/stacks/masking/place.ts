@@ -32,6 +32,10 @@ export interface Place {
   isPartOfFile?: boolean;
   /** The text is filled into a name of a stack file. */
   isFilledIn?: boolean;
+  /** It is filled only into host names, addresses and paths, which say where the stack runs. */
+  isLocal?: boolean;
+  /** The text has no `=`. It is a name if a variable is set under it. */
+  isPassedOn?: boolean;
   /** The text should name something. It leaves if it does, or if a built-in command has that word. */
   isReference?: boolean;
   /** Arguments follow an image. */

@@ -9,6 +9,7 @@ import { BUILT_IN } from './built-in-values.ts';
 import { repositoryOf } from './image-places.ts';
 import { mapPlaces } from './json-places.ts';
 import { PRINTED_WORDS, STACK_FIELDS } from './known-fields.ts';
+import { holds, localValuesIn, rootOf, withoutLocals } from './local-values.ts';
 import { isMadeUp, stickyCookiesIn } from './made-up-values.ts';
 import { type FindOccurrences, printedOccurrences, wholeOccurrences } from './occurrences.ts';
 import { type Holder, type Place, type Rewrite, withEdits } from './place.ts';
@@ -56,6 +57,7 @@ const GENERATED: Published = {
 };
 
 const isValue = ({ kind }: Place): boolean => kind === 'value' || kind === 'secret' || kind === 'quote';
+const isName = ({ kind }: Place): boolean => kind === 'name' || kind === 'own-name';
 
 export class PrivateValues {
   /** By their texts, without the blanks around them. */
@@ -72,6 +74,8 @@ export class PrivateValues {
   readonly #words = new Set(EXAMPLE_PATHS);
   /** The names that a stack file spells out. */
   readonly #written = new Set<string>();
+  /** The private values that names hold. */
+  #local: readonly string[] = [];
   /** The values that have no references, private or not. */
   readonly #plain: Placed[] = [];
 
@@ -95,8 +99,16 @@ export class PrivateValues {
     const ofRequests = openAll((kind) => kind !== 'file' && kind !== 'line');
     const ofFiles = openAll((kind) => kind === 'file');
     for (const [text, { kind }] of ofFiles) if (kind === 'name' || kind === 'own-name') this.#written.add(text);
-    this.#learnNames([...ofRequests, ...ofFiles, ...this.places]);
+    const named = [...ofRequests, ...ofFiles, ...this.places];
+    if (!options.hidesFilledNames)
+      this.#local = localValuesIn(named, this.#written).filter((value) => {
+        const part = value.slice(rootOf(value).length);
+        return part.length >= 3 && !this.#leaves(value, { kind: 'value' }) && !this.#isPrintedAnyway(part);
+      });
+    this.#learnNames(named.filter(([text]) => !this.#local.some((value) => holds(text, value))));
     openAll((kind) => kind === 'line');
+    const variables = new Set(leaves.flatMap(([, { holder }]) => (holder?.kind === 'variable' ? holder.name : [])));
+    for (const [text, { isPassedOn }] of leaves) if (isPassedOn && variables.has(text)) this.#names.add(text);
     const values = leaves.filter(([, place]) => isValue(place));
     for (const [text, place] of values)
       if (!place.pieces && !place.isPartOfFile) this.#plain.push([text.trim(), place]);
@@ -118,6 +130,7 @@ export class PrivateValues {
   listedIn(part: unknown): string[] {
     const used = new Set<string>();
     const note: Rewrite = (text, place) => {
+      if (isName(place)) for (const value of this.#local) if (holds(text, value)) used.add(value);
       if (!isValue(place) || place.kind === 'quote') return text;
       const value = this.#valueOf(text, place);
       place.inside?.(note);
@@ -131,7 +144,10 @@ export class PrivateValues {
   }
 
   /** Returns a function that masks one text. */
-  rewriter(standIn: StandIn, included = NOTHING): Rewrite {
+  rewriter(plainStandIn: StandIn, included = NOTHING): Rewrite {
+    const local = this.#local.filter((value) => !included.has(value));
+    const standIn: StandIn = (value, spelling) =>
+      (local.includes(value) ? rootOf(spelling) : '') + plainStandIn(value, spelling);
     const finders = new Map<Reach, FindOccurrences<Repeated>>();
     const finderFor = (reach: Reach): FindOccurrences<Repeated> => {
       const hidden = [...this.found].filter(([value]) => !included.has(value));
@@ -172,7 +188,7 @@ export class PrivateValues {
     // Every host has a copy of each file. A watcher sees new lines of logs for ever, so output is not kept.
     const done = new Map<string, string>();
     return (text, place) => {
-      if (place.kind === 'name' || place.kind === 'own-name') return text;
+      if (isName(place)) return withoutLocals(text, local, (value) => plainStandIn(value, value));
       if (place.kind === 'echo' && this.#options.isReal) return leaf(text, place);
       return cached(done, keyOf(text, place), () => rewrite(text, place));
     };

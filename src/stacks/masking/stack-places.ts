@@ -27,6 +27,8 @@ const SETTINGS = ['labels', 'options', 'driver_opts', 'annotations', 'sysctls'];
 const VARIABLES = ['environment', 'args'];
 /** The keys below these are names. */
 const BY_NAME = ['networks', 'depends_on', 'extra_hosts'];
+/** These fields of a service say where it runs. */
+const LOCAL = ['hostname', 'domainname', 'extra_hosts', 'dns', 'dns_search', 'volumes', 'working_dir'];
 const ITEM = '[]';
 /** The path of a scalar that no service uses, such as one in an extension. */
 const UNUSED: Path = ['x-'];
@@ -84,9 +86,13 @@ const read = memoized((text): { source: string; parts: Part[]; aliases: string[]
   return { source, parts: parts.sort((one, other) => one.from - other.from), aliases };
 }, 100);
 
-/** The variables that the file fills into names, images and ports. */
-export const variablesOfNames = (text: string): string[] =>
-  read(text).parts.flatMap(({ text, path }) => (path && (isName(path) || isImage(path)) ? variablesIn(text) : []));
+/** The variables that the file fills into names, images and ports, once for each use. */
+export const variablesOfNames = (text: string): { name: string; isLocal: boolean }[] =>
+  read(text).parts.flatMap(({ text, path }) =>
+    path && (isName(path) || isImage(path))
+      ? variablesIn(text).map((name) => ({ name, isLocal: LOCAL.includes(path[2]!) }))
+      : [],
+  );
 
 const isImage = (path: Path): boolean => path.length === 3 && path[2] === 'image';
 
@@ -119,8 +125,8 @@ function mapScalar(text: string, path: Path, rewrite: Rewrite): string {
     if (!isItem) return mapTemplate(text, settingPlace(kind, path.at(-1)!), rewrite);
     const pair = splitSetting(text);
     if (pair) return `${pair[0]}=${mapTemplate(pair[1], settingPlace(kind, pair[0]), rewrite)}`;
-    // A variable that is passed on from the shell.
-    if (/^\w+$/.test(text)) return rewrite(text, { kind: 'own-name' });
+    if (kind === 'variable')
+      return mapTemplate(text, { kind: 'value', holder: { kind: 'setting', name: field }, isPassedOn: true }, rewrite);
   }
   const isCommand = field === 'command' || field === 'entrypoint';
   if (field === 'test' && isItem && /^(CMD(-SHELL)?|NONE)$/.test(text)) return text;

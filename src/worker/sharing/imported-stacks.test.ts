@@ -176,11 +176,44 @@ test.each([
 test('lists the variables that the stack file spells out', async () => {
   const { port } = await openStack('services:\n  a: { image: nginx, environment: [MODE=fast, PASSED] }\n', { nodes });
   const { contents } = await port.call<'share'>(share);
-  expect(contents).toMatchObject([{ kind: 'variable', name: 'MODE', text: 'fast', is: 'replaced' }]);
+  expect(contents).toMatchObject([
+    { kind: 'variable', name: 'MODE', text: 'fast', is: 'replaced' },
+    { text: 'PASSED' },
+  ]);
 });
 
 test('replaces the credentials that only a terminal has seen', async () => {
   const { port } = await openStack('services:\n  a: { image: nginx }\n', { nodes });
   const value = ['$ \x1b[Jexport DB_PASSWORD=PRIVATE\r\n', '$ \x1b[Jcurl -u admin:PRIVATE2 node1\r\n', 'PRIVATE\r\n'];
   expect(leaksIn(JSON.stringify(await port.call<'mask'>({ call: 'mask', value, as: 'terminal' })))).toEqual([]);
+});
+
+test('a variable stays private in a host name, an address or a path, as does a bare word that nothing sets', async () => {
+  const files = {
+    's.yml': `services:
+  web:
+    image: nginx
+    hostname: \${HOST}
+    extra_hosts: ["\${INTERN}:\${IP}"]
+    volumes: ["/srv/\${CUSTOMER}/www:/www", "\${DATA}:/data", "\${VOLUME}:/more", "\${SITE}:/site"]
+    environment: [PASSED, PRIVATEtoken]
+volumes: { uploads: {} }
+`,
+    'pages/index.html': '',
+    '.env': `HOST=PRIVATEhost\nINTERN=PRIVATE.corp\nIP=10.82.82.82\nCUSTOMER=PRIVATEfirm\nDATA=/mnt/PRIVATE
+VOLUME=uploads\nSITE=./pages\nPASSED=PRIVATEpassed\n`,
+  };
+  const { swarm, port } = await openStack('', { files, nodes });
+  await swarm.waitFor('converged');
+  const { file, contents, needed } = await port.call<'share'>(share);
+  expect([leaksIn(file), file.includes('10.82'), needed]).toEqual([[], false, undefined]);
+  expect(
+    contents!
+      .map(({ name }) => name)
+      .toSorted()
+      .join(' '),
+  ).toBe('CUSTOMER DATA Env HOST INTERN IP PASSED');
+  expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
+  expect((await swarm.run('node1', 'source s-variables.sh && docker stack deploy -c s.yml copy')).exit).toBe(0);
+  expect((await swarm.waitFor('converged')).services).toHaveLength(2);
 });
