@@ -18,10 +18,12 @@ declare global {
 }
 
 export const test = base.extend<{ swarm: SwarmPage }>({
-  swarm: async ({ page }, use) => {
+  swarm: async ({ page, context, browser }, use) => {
     const swarm = new SwarmPage(page);
     if (process.env.SWARMSCOPE_LAG) await lag(page, Number(process.env.SWARMSCOPE_LAG));
     await use(swarm);
+    // A second user's page would go on playing through all later tests.
+    for (const other of browser.contexts()) if (other !== context) await other.close();
     expect(swarm.errors, 'what the page complained of').toEqual([]);
   },
 });
