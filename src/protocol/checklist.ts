@@ -17,7 +17,7 @@ export interface Breach {
   /** The caption's second line. */
   rest: string;
   cause: string;
-  /** What to do if no change can be offered. May be empty. */
+  /** The advice if no change can be offered. May be empty. */
   advice: string;
   place: FilePlace | null;
 }
@@ -26,7 +26,7 @@ export interface PromiseVerdict {
   id: PromiseId;
   /** `untested`: the stack gives nothing to try, or does not run. */
   state: 'waiting' | 'kept' | 'broken' | 'untested';
-  /** What was tried and what was not, or why nothing was. */
+  /** Says which cases were tried and which were not, or why none was. */
   note: string;
   /** The services on which it rests, and whose real programs did not run. */
   standIns: readonly string[];
@@ -58,7 +58,7 @@ export interface Remedy extends Omit<Fix, 'services'> {
   /** Its gain and its price in a few words. */
   summary: string;
   words: string;
-  /** What has to run before the files are deployed. */
+  /** The commands that must run before the files are deployed. */
   commands: readonly string[];
   files: FixedFiles;
 }

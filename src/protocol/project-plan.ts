@@ -1,4 +1,4 @@
-/** What Build and deploy does with the workspace's folder. */
+/** The plan of Build and deploy for the workspace's folder. */
 
 /** Something that the project lacks, and how to supply it. */
 export interface ProjectNeed {

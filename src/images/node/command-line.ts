@@ -14,7 +14,7 @@ export type PlanStep = NodeCommand | { prints: string } | { fails: string; code:
 export interface Plan {
   /** Each runs if the one before it has succeeded. */
   steps: PlanStep[];
-  /** What has started Node.js, which is then not the container's first process. */
+  /** The program that has started Node.js, which is then not the container's first process. */
   parent: 'npm' | 'init' | null;
 }
 

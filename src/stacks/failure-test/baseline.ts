@@ -54,7 +54,7 @@ export interface Baseline extends TestSettings {
   /** The routes that fail or may fail, which the first experiment investigates. */
   suspect: readonly Route[];
   markers: readonly Marker[];
-  /** What the user's own programs have written outside every mount, by service id. Only the checklist looks. */
+  /** The user's own programs' writes outside every mount, by service id. Only the checklist looks. */
   looseFiles: ReadonlyMap<string, readonly string[]>;
 }
 

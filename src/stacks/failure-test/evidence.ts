@@ -11,7 +11,7 @@ import type { Observation } from './plan-watch.ts';
 import type { Subject } from './subjects.ts';
 import type { Writer } from './writers.ts';
 
-/** What a container has left behind. */
+/** The remains of a container. */
 export interface Exit {
   log?: readonly string[];
   failedCheck?: string;

@@ -20,7 +20,7 @@ interface ConfigFile {
   currentContext?: string;
 }
 
-/** What it takes to read the client's settings. */
+/** The inputs for reading the client's settings. */
 type Client = Pick<Process, 'env'> & { host: Pick<Process['host'], 'files'> };
 
 export function configDirectory({ env }: Client): string {
