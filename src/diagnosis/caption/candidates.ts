@@ -121,6 +121,9 @@ const inPlaceOfRecap: Placer = (note, input) =>
     ? { tier: 'news', since: Math.max(note.since, endOf(input.story)) }
     : placeNote(note, input);
 
+/** Returns true if the failure test has reported since the story ended. */
+const isReportDue = ({ story, reportAt = -1 }: CaptionInput): boolean => reportAt >= endOf(story);
+
 /** Returns true if a later request of the user, or a loop that also had answers, supersedes this failure. */
 const isSuperseded = ({ since }: Finding, { typedRequest: request }: CaptionInput): boolean =>
   Boolean(request && request.run.answers.length > 0 && since <= request.endedAt);
@@ -129,7 +132,8 @@ const isSuperseded = ({ since }: Finding, { typedRequest: request }: CaptionInpu
 const PLACE_BY_ROLE: Record<CaptionRole, Placer> = {
   'as-answer': (note, input) => !isSuperseded(note, input) && { tier: 'answer' },
   'as-symptom': (note, input) => !isSuperseded(note, input) && { tier: 'news' },
-  'at-once': (note, input) => (aroseDuringStory(note, input.story) ? { tier: 'hold-up' } : placeNote(note, input)),
+  'at-once': (note, input) =>
+    aroseDuringStory(note, input.story) && !isReportDue(input) ? { tier: 'hold-up' } : inPlaceOfRecap(note, input),
   'beside-story': ({ isNew }, { story }) => isNew && !isInProgress(story) && { tier: 'answer' },
   'as-cause': inPlaceOfRecap,
   'for-recap': inPlaceOfRecap,

@@ -3,8 +3,12 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { withoutNotes } from '../../sandbox/saved/without-notes.ts';
+import { jqCode } from '../../shell/tools/lazy-tools.ts';
 import { testEvery } from '../../testing/fixtures/sample.ts';
 import { cluster, Viewer } from '../../testing/fixtures/worker/viewer.ts';
+
+// The viewer's clock does not wait for code to load.
+await jqCode.fetch();
 
 const NO_LEADER = 'The swarm does not have a leader';
 

@@ -4,6 +4,7 @@
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { createCluster, restoreCluster } from '../../../images/clusters.ts';
 import type { FindingCode } from '../../../protocol/finding.ts';
@@ -170,6 +171,14 @@ describe('an update of a service that starts slowly', () => {
     expect(reader.caption).toContain('Without a health check, Swarm sends requests to a new task as soon as');
     await reader.play(`node1: docker service update -d ${CHECK} web`);
     expect(has(reader, 'update-drops-requests')).toBe(false);
+  });
+
+  it('gives way to a report that comes after the update', async () => {
+    const reader = await update('');
+    await reader.play('wait 10');
+    const { now } = reader.player.world;
+    const topicWith = (reportAt?: number) => chooseCaption({ now, ...reader.verdict, reportAt }).topic.is;
+    expect([topicWith(), topicWith(0), topicWith(now)]).toEqual(['finding', 'finding', 'report']);
   });
 
   it('is not blamed with a check, or if the requests fail for another reason', async () => {
