@@ -103,12 +103,15 @@ function finalByPlan({ isFinal, serviceId }: Plan): (observer: Observer) => bool
 /** Ends early if the diagnosis, asked every few seconds, finds every short service stuck. */
 function finalByDiagnosis({ world }: Trial, plan: Plan): (observer: Observer) => boolean {
   let diagnosedAt = world.now;
-  return ({ snapshot, short, began, gainedAt }) => {
+  return ({ snapshot, short, began, gainedAt, disturbedAt }) => {
     const { now } = world;
     if (short.length === 0 || now - began < STUCK_FOR || now - diagnosedAt < DIAGNOSE_EVERY) return false;
     diagnosedAt = now;
     // After a restart of everything, the diagnosis still remembers the time without managers.
     if (now - gainedAt < STUCK_FOR || (plan.kind === 'restart' && !plan.hasTakenEffect?.(snapshot))) return false;
+    // A program may have been exiting for lack of a service that has only just returned.
+    const isBack = (name: string): boolean => short.every(({ service }) => service !== name);
+    if (disturbedAt.entries().some(([name, at]) => isBack(name) && now - at < STUCK_FOR)) return false;
     const { findings } = diagnose(world, world.snapshot());
     return short.every(({ id }) => isStuck(id, findings, now));
   };

@@ -11,6 +11,8 @@ export interface Change {
   edits: Edit[];
   /** They run before the files are deployed. */
   commands?: string[];
+  /** The commands that `words` asks for once the deployment has finished. */
+  afterwards?: string[];
   /** The checklist's button, and the few words beside it. */
   label?: string;
   summary?: string;
@@ -41,6 +43,7 @@ export function together(first: Option, ...others: Option[]): Option {
       price: all.flatMap(({ price }) => price),
       edits: all.flatMap(({ edits }) => edits),
       commands: all.flatMap(({ commands = [] }) => commands),
+      afterwards: all.flatMap(({ afterwards = [] }) => afterwards),
     }
   );
 }

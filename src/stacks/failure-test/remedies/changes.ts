@@ -172,7 +172,8 @@ const onManagers = (one: Patient): Option => ({
   ],
 });
 
-function virtualIps({ id, baseline: { services, routes } }: Patient): Option {
+function virtualIps({ id, service, baseline: { services, routes } }: Patient): Option {
+  const restart = `docker service update --force ${service.name}`;
   const called = services.filter(
     (other) =>
       other.id !== id &&
@@ -181,9 +182,10 @@ function virtualIps({ id, baseline: { services, routes } }: Patient): Option {
   );
   return (
     called.length > 0 && {
-      words: t`Give the called service a virtual IP, which outlives its tasks, with \`endpoint_mode: vip\`.`,
+      words: t`Give the called service a virtual IP, which outlives its tasks, with \`endpoint_mode: vip\`. After that update, restart the caller once: \`${restart}\`.`,
       price: [t`Its name no longer resolves to the addresses of its tasks.`],
       edits: called.map((other) => ({ path: at(other, 'deploy.endpoint_mode'), set: 'vip' })),
+      afterwards: [restart],
     }
   );
 }

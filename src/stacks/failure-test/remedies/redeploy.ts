@@ -8,15 +8,17 @@ import { WorldDriver } from '../../../sandbox/simulation/world-driver.ts';
 import { PROGRESS_LINE } from '../../import/read-import.ts';
 import type { Baseline } from '../baseline.ts';
 import type { TestOrder } from '../test-order.ts';
+import type { Change } from './change.ts';
 
 const COLUMNS = 1000;
 const LIMIT_SECONDS = 300;
+const WAIT_FOR_UPDATE = 'sleep 120';
 
-/** `commands` run first. Throws `CallError` if one of them fails, or if Docker refuses the files. */
+/** Throws `CallError` if a command of the changes fails, or if Docker refuses the files. */
 export async function redeploy(
   { source, unmarkedCopy }: Baseline,
   changed: Readonly<Record<string, string>>,
-  commands: readonly string[],
+  changes: readonly Change[],
   { platform, isCancelled }: TestOrder,
 ): Promise<Trial> {
   const { host, command, shell, runner: original } = source!;
@@ -24,7 +26,9 @@ export async function redeploy(
   const runner = original.fork(new WorldDriver(world, platform));
   for (const [file, text] of Object.entries(changed)) runner.host(host)!.files.write(homePath(file), text);
   const ownShell = runner.createShell(host, shell)!;
-  for (const line of [...commands, command]) {
+  const first = changes.flatMap(({ commands = [] }) => commands);
+  const later = changes.flatMap(({ afterwards = [] }) => afterwards);
+  for (const line of [...first, command, ...(later.length > 0 ? [WAIT_FOR_UPDATE, ...later] : [])]) {
     const { exit, screen } = await runner.run(host, line, COLUMNS, LIMIT_SECONDS, { ownShell });
     if (exit !== 0) throw new CallError(screen.findLast((one) => !PROGRESS_LINE.test(one)) ?? '');
   }

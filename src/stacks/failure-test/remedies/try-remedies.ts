@@ -168,8 +168,8 @@ async function retest(
   context: Context,
 ): Promise<Retest> {
   try {
-    const commands = active.flatMap(({ changes }) => changes[0]!.commands ?? []);
-    const trial = await redeploy(context.baseline, files, commands, context);
+    const tried = active.map(({ changes }) => changes[0]!);
+    const trial = await redeploy(context.baseline, files, tried, context);
     return await judgeChange(problem, active, await prepareBaseline(trial, context.baseline), context);
   } catch (error) {
     if (error instanceof CallError)
