@@ -313,3 +313,20 @@ test('the notice of a new cluster goes when the next page is added @long', async
   await expect(cards(page)).toHaveCount(3);
   await expect(notice).toBeHidden();
 });
+
+test('a tick outlasts a drain and the loss of a server, and an unclear host is asked for @long', async ({ swarm }) => {
+  const source = lab(
+    'docker network create -d overlay n\ndocker service create --name db --network n --constraint node.hostname==node2 nginx',
+    "docker service create --name app --network n alpine sh -c 'while wget -q -T 2 -O /dev/null db; do sleep 1; done; exit 1'",
+    'docker node update --availability drain node2',
+  );
+  await openLinked(swarm, `${source}\nOn the third machine:\n${fenced('hostname')}`);
+  const [db, app, drain, unclear] = await cards(swarm.page).all();
+  for (const card of [db, app, drain]) await press(swarm, card);
+  await swarm.advanceUntil('failures', ({ tasks }) => tasks.filter(({ state }) => state === 'failed').length > 2);
+  await press(swarm, unclear);
+  await expect(ticks(swarm.page)).toHaveCount(3);
+  await press(swarm, unclear, 'Run on node3');
+  await swarm.terminal('node3').expectText('hostname');
+  await expect(ticks(swarm.page)).toHaveCount(4);
+});

@@ -12,6 +12,7 @@ import {
   sshHostOf,
   withoutCloudId,
 } from './command-shapes.ts';
+import { hostsNamedInProse } from './prose-names.ts';
 import type { Segment } from './read-code.ts';
 import type { Listing } from './read-prose.ts';
 import type { SheetSetup } from './sheet.ts';
@@ -27,9 +28,13 @@ const NAMED_NODE =
 
 /**
  * `terminals` is the number that the front matter asks for. The first host forms or leads the swarm. `infersHosts` is the
- * reading rule `hosts`.
+ * reading rule `hosts`, and `readsNames` the rule `sections`.
  */
-export function guessSetup(listings: readonly Listing[], terminals: number, infersHosts: boolean): SheetSetup {
+export function guessSetup(
+  listings: readonly Listing[],
+  terminals: number,
+  { infersHosts, readsNames }: { infersHosts: boolean; readsNames: boolean },
+): SheetSetup {
   const segments = listings.flatMap((listing) => listing.segments);
   const commands = segments.filter(({ kind }) => kind === 'command');
   // A sheet that runs `docker-machine create` names its hosts itself, perhaps in a loop up to a variable.
@@ -66,9 +71,14 @@ export function guessSetup(listings: readonly Listing[], terminals: number, infe
   const listedLeader = rows.find((row) => row[2]!.includes('Leader'))?.[1];
   const others = listedHosts.filter((name) => !ignoresListedHosts && !(isLeaderRenamed && name === listedLeader));
   let hosts = distinctHostNames([...promptHosts, ...others, ...mentionedHosts]);
+  const [firstShown, secondShown] = distinctHostNames([...promptHosts, ...listedHosts]);
+  // Names that only the text gives count unless prompts or rows show the hosts under others.
+  const inProse = hostsNamedInProse(readsNames && terminals === 0 ? listings : []);
+  const agrees = !secondShown || hosts.some((host) => inProse.names.includes(host.toLowerCase()));
+  const ownNames = agrees ? inProse.names.filter((name) => !name.match(COMMON_HOST_NAME)) : [];
+  hosts = distinctHostNames([...hosts, ...ownNames]);
   // If prompts and rows show at most one host, with a common name such as node1, names in the prose and in URLs count
   // too. A mention of node3 implies node1 and node2.
-  const [firstShown, secondShown] = distinctHostNames([...promptHosts, ...listedHosts]);
   if (terminals === 0 && !secondShown && (!firstShown || firstShown.match(COMMON_HOST_NAME))) {
     const urls = segments.flatMap(({ text }) => text.match(/http:\/\/[\w-]+/g) ?? []);
     const mentioned = [...listings.map(({ precedingText }) => precedingText), ...urls].flatMap(
@@ -85,6 +95,7 @@ export function guessSetup(listings: readonly Listing[], terminals: number, infe
     sshHostOf(init?.command ?? ''),
     (init ?? commands.find(({ command }) => needsManager(command)))?.host,
     listedLeader,
+    ownNames.find((name) => name === inProse.founder),
     hosts.toSorted().filter(mayLead).find(isManagerName),
     hosts.filter(mayLead).find((name) => /(?<!worker\W?0?)1$/.test(name)),
     listedHosts.find((name = '') => !isWorkerName(name)),
@@ -98,7 +109,9 @@ export function guessSetup(listings: readonly Listing[], terminals: number, infe
   const joins = printsToken || commands.some(({ command }) => isJoin(command));
   // If the number of hosts is still unknown, they are filled up to the default.
   const isCountKnown =
-    terminals > 0 || (hosts.length > 1 && promptHosts.length + listedHosts.length > 0) || (init && !joins);
+    terminals > 0 ||
+    (hosts.length > 1 && promptHosts.length + listedHosts.length + ownNames.length > 0) ||
+    (init && !joins);
   if (!isCountKnown)
     hosts = distinctHostNames([...hosts, ...numberedHosts(DEFAULT_HOST_COUNT).slice(1)]).slice(
       0,

@@ -19,10 +19,12 @@ import {
 } from './command-shapes.ts';
 import { createdMachines } from './guess-setup.ts';
 import { removeRunButton } from './name-files.ts';
-import { ProseGuide } from './prose-guide.ts';
-import { hostsInProse, type NamedHosts } from './prose-hosts.ts';
+import { ProseGuide, type TextKind } from './prose-guide.ts';
+import { hostsInProse, type NamedHosts, placeInProse, type StatedPlace } from './prose-hosts.ts';
+import { namesUnknownHost } from './prose-names.ts';
 import { commandSegment, type Segment } from './read-code.ts';
 import type { Listing } from './read-prose.ts';
+import { Sections } from './sections.ts';
 import type { Role, SheetSetup } from './sheet.ts';
 
 const JOIN_COMMAND = 'docker swarm join --token <token> <manager-ip>:2377';
@@ -68,12 +70,14 @@ export class HostAssignment {
   #containerHost: string | undefined;
   /** The role of the latest `join-token`, which a join without a recognisable token gets. */
   #askedRole: Role = 'Worker';
+  /** The text of the present block sends the reader to a host that cannot be identified. */
+  #isHostUnclear = false;
 
   constructor(
     listings: readonly Listing[],
     setup: SheetSetup,
     tokens: ReadonlyMap<string, Role>,
-    { infersHosts, followsProse }: { infersHosts: boolean; followsProse: boolean },
+    { infersHosts, followsProse, followsSections }: Record<'infersHosts' | 'followsProse' | 'followsSections', boolean>,
   ) {
     this.#infersHosts = infersHosts;
     this.#followsProse = followsProse;
@@ -90,6 +94,7 @@ export class HostAssignment {
     );
     this.#leader = this.hosts[0]!;
     if (!this.#isLaptop) this.#members.set(this.#leader, 'Manager');
+    const sections = followsSections ? new Sections(this.hosts) : undefined;
     // Each command gets its host. A listing is one code block, and `named` has the hosts that the text above it names.
     for (const [index, listing] of listings.entries()) {
       const showsNotManagerError = [listing, listings[index + 1]].some((one) =>
@@ -97,13 +102,17 @@ export class HostAssignment {
       );
       // An `echo` that only prints a remark is moved, below, to the host of its block's first real command.
       const echoes = listing.segments.filter(({ command, host }) => !host && PRINTS_REMARK.test(command));
-      let named = this.#namedIn(listing.precedingText);
-      this.#readProse(listing.precedingText, listing);
+      const heading = sections?.headingFor(listing);
+      const lead = heading ?? listing.precedingText;
+      let named = this.#namedIn(lead);
+      this.#readProse(listing.precedingText, listing, { heading: heading ? this.#placeIn(heading) : undefined });
+      this.#isHostUnclear = followsSections && named.hosts.length === 0 && namesUnknownHost(lead, this.hosts);
+      const files = heading ? this.#guide.placeFiles(listing) : [];
       const repeated = this.#login || this.#dockerHost ? [] : this.#guide.repetitions(listing);
-      listing.segments = [...listing.segments, ...repeated].flatMap((segment) => {
+      listing.segments = [...listing.segments, ...files, ...repeated].flatMap((segment) => {
         if (segment.comments) this.#readProse(segment.comments, listing, { isComment: true });
         const inComments = this.#namedIn(segment.comments ?? '');
-        if (inComments.hosts.length > 0) named = inComments;
+        if (inComments.hosts.length > 0) [named, this.#isHostUnclear] = [inComments, false];
         if (segment.kind !== 'command') return [segment];
         // "On each worker, run `docker swarm leave`" becomes one command per host.
         const isRepeated = named.isEach && named.hosts.length > 1 && !named.hosts.includes(this.#leader);
@@ -141,8 +150,15 @@ export class HostAssignment {
     return hostsInProse(text, this.hosts, workers);
   }
 
+  /** A heading such as "On each worker" is as certain as one with their names. */
+  #placeIn(heading: string): StatedPlace {
+    const [place, { hosts, isEach }] = [placeInProse(heading, this.hosts), this.#namedIn(heading)];
+    if (place.hosts.length > 0 || hosts.length === 0) return place;
+    return { ...place, hosts: isEach ? hosts : hosts.slice(0, 1), isCertain: true };
+  }
+
   /** A text that sends the reader to a manager ends a login elsewhere. */
-  #readProse(text: string, listing: Listing, options?: { isComment: boolean }): void {
+  #readProse(text: string, listing: Listing, options: TextKind): void {
     const manager = this.#guide.read(text, listing, options);
     if (manager && manager !== this.#login) this.#login = undefined;
   }
@@ -181,6 +197,10 @@ export class HostAssignment {
     this.#hasMachines ||= command.includes('docker-machine create');
     const staysOnDefaultHost =
       !this.#hasMachines || this.#dockerHost !== undefined || /docker-machine |^(eval|for|ssh) /.test(command);
+    // A manager's command needs no answer, and any free host can take a join.
+    const fitsAnyHost = [needsManager, isInit, isJoin].some((is) => is(command));
+    if (this.#isHostUnclear && !given && !this.#login && !staysOnDefaultHost && !fitsAnyHost)
+      segment.isHostUnclear = true;
     segment.host =
       given ??
       (staysOnDefaultHost ? (this.#login ?? this.defaultHost) : this.#guess(command, named, showsNotManagerError));

@@ -25,6 +25,11 @@ interface Swarm {
   leader(): string;
 }
 
+export interface TextKind {
+  isComment?: boolean;
+  heading?: StatedPlace | undefined;
+}
+
 export class ProseGuide {
   /** Where the text sends the reader for the present command. */
   place = NOWHERE;
@@ -85,15 +90,19 @@ export class ProseGuide {
     return isCertain && expectsError ? hosts.find((host) => this.roleOf(host) === 'Worker') : undefined;
   }
 
-  /** Reads the text above a block, or a comment in it. Returns the manager to which it sends the reader, if any. */
-  read(text: string, { segments }: Listing, { isComment = false } = {}): string | undefined {
+  /**
+   * Reads the text above a block, or a comment in it. `heading` says where the block runs, if the text does not. Returns
+   * the manager to which it sends the reader, if any.
+   */
+  read(text: string, { segments }: Listing, { isComment = false, heading }: TextKind = {}): string | undefined {
     if (this.#isMuted) return undefined;
     const { hosts, members } = this.#swarm;
     const commands = segments.map(({ command }) => command);
     if (!commands.some((command) => /node (promote|demote|update)/.test(command)))
       for (const [host, role] of rolesInProse(text, hosts)) if (!members.has(host)) this.#plannedRoles.set(host, role);
     this.joinRole = joinRoleInProse(text) ?? (isComment ? this.joinRole : undefined);
-    const place = placeInProse(text, hosts);
+    const own = placeInProse(text, hosts);
+    const place = heading ? { ...heading, expectsError: own.expectsError } : own;
     if (isComment && place.hosts.length === 0 && !place.manager) return undefined;
     if (place.manager === 'leader' && place.hosts.length === 0 && this.#stopped.size === 0)
       this.chosenManager = undefined;
@@ -129,6 +138,14 @@ export class ProseGuide {
     if (hosts.length < 2 || inline || isWrittenOut || own.some(isForOneHost)) return [];
     for (const segment of own) segment.host = hosts[0]!;
     return hosts.slice(1).flatMap((host) => own.map((segment) => ({ ...segment, host })));
+  }
+
+  /** Puts the files of a block on the hosts that its heading names for certain, and returns copies for the others. */
+  placeFiles({ segments }: Listing): Segment[] {
+    const [first, ...others] = this.place.isCertain ? this.place.hosts : [];
+    const files = segments.filter(({ kind, host }) => kind === 'file' && host === undefined);
+    for (const file of files) file.host = first;
+    return others.flatMap((host) => files.map((file) => ({ ...file, host })));
   }
 
   /** Notes the hosts that are to run a block's join too, by its text or by a "repeat this on node3" below it. */

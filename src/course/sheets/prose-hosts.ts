@@ -78,10 +78,16 @@ const OPENING = String.raw`(?:^[\W\d]*|[,;:] |\()(?:(?:now|then|next|first|final
 const RUN_IT = String.raw`\b(?:run|type|execute|enter|paste|try|repeat|do)(?: (?:it|them|this|that|these|the|following|same|commands?|lines?|again|below|join)){0,5} `;
 const GO_TO = String.raw`\b(?:ssh|log ?(?:in|on)|switch|go|move|return)(?: back| over)? (?:to|into|onto) `;
 const BEFORE_CERTAIN = new RegExp(`(?:(?:${OPENING}|${RUN_IT})${AT} |${GO_TO})${DESCRIPTION}$`);
+/** Matches the "on" that begins a clause, or follows "run it". */
+export const BEFORE_ON = `(?:${OPENING}|${RUN_IT})(?:on|auf) `;
+const ON_ROLE = new RegExp(String.raw`${BEFORE_ON}(?:\S+ ){0,3}(?:manager|leader|master|worker)`, 'i');
 const BEFORE_PLACE = new RegExp(`\\b${AT} ${DESCRIPTION}$`);
 const ON_MANAGER = /\b(?:on|from|auf|sur) (?:\S+ ){0,3}(?:manager|leader|master)\b/i;
 const OTHER = /\b(another|other|second|remaining|surviving|anderen)\b/i;
 const ERROR = /\b(fails?|error|refus\w+|rejects?|denied|cannot|can['’]t|not work|n['’]t work)\b/i;
+
+/** Returns true for "On the manager, …" or "Run it on each worker", and false for "Copy it from the manager". */
+export const sendsToRole = (text: string): boolean => sentencesOf(text).some((sentence) => ON_ROLE.test(sentence));
 
 /** Reads the last sentence that names a host or a role. An earlier sentence than the last counts only if it is certain. */
 export function placeInProse(text: string, all: readonly string[]): StatedPlace {

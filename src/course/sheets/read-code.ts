@@ -27,6 +27,7 @@ export interface Segment {
   comments?: string;
   /** The host that the prompt or the terminal's number names. `HostAssignment` fills in the others later. */
   host?: string | undefined;
+  isHostUnclear?: true;
   path?: string | undefined;
   isInContainer?: boolean;
   /** The name or address to which the command sets `DOCKER_HOST`. Empty if it returns to the reader's own host. */

@@ -18,6 +18,8 @@ import type { SheetBlock, SheetInline, SheetPart } from './sheet.ts';
 export interface Listing {
   /** The end of the text between the previous code block and this one. */
   precedingText: string;
+  /** The headings of the sections that it stands in, from the outermost. The page's title is none of them. */
+  headings: readonly string[];
   page: number;
   segments: Segment[];
   /** The same array as in its block, which `readSheet` fills. */
@@ -26,6 +28,8 @@ export interface Listing {
 }
 
 const MAX_PRECEDING_TEXT = 300;
+/** A bold line such as `**On node2:**` heads a section below those of all six levels. */
+const BOLD_HEADING = { depth: 7, pattern: /^(\*\*|__)((?:on|auf|sur) [^*\n]{1,80})\1:?$/i };
 /** The lexer takes quadratic time for marks that do not pair up. A text with more of them is shown as it is. */
 const MAX_MARKS = 150;
 
@@ -54,6 +58,8 @@ export class ProseReader {
   readonly #anchorCounts = new Map<string, number>();
   /** The end of the prose since the last code block or heading. */
   #lead = '';
+  /** The headings of the open sections. */
+  #headings: { depth: number; text: string }[] = [];
   /** The images found within the current text. They become blocks after it. */
   #images: SheetBlock[] = [];
 
@@ -134,7 +140,13 @@ export class ProseReader {
       .join('')
       .trim();
     if (text) this.#lead = `${text.slice(-MAX_PRECEDING_TEXT)}\n`;
+    if (text && (depth > 1 || this.blocks.length > 0)) this.#beginSection(depth, text);
     return text ? [{ kind: 'heading', depth, text }] : [];
+  }
+
+  #beginSection(depth: number, text: string): void {
+    const outer = this.#headings.filter((heading) => heading.depth < depth);
+    this.#headings = [...outer, { depth, text: text.slice(-MAX_PRECEDING_TEXT) }];
   }
 
   #code(fence: Fence): SheetBlock[] {
@@ -150,7 +162,13 @@ export class ProseReader {
     const segments: Segment[] = isScript
       ? [{ kind: 'file', text: fence.text, command: '', path }]
       : readCode(fence, this.#lead, this.#context.readsMarkers);
-    const listing: Listing = { precedingText: this.#lead, page: this.#context.page, segments, parts: [] };
+    const listing: Listing = {
+      precedingText: this.#lead,
+      headings: this.#headings.map(({ text }) => text),
+      page: this.#context.page,
+      segments,
+      parts: [],
+    };
     if (listing.segments.length === 0) return [];
     this.listings.push(listing);
     this.#lead = '';
@@ -169,6 +187,8 @@ export class ProseReader {
     for (const line of htmlAsMarkdown(source)
       .replace(/`{1,3}[^`\n]+`{1,3}\{\{exec[^{}]*\}\}/g, '\n$&\n')
       .split(/(?<! \\)\n/)) {
+      const bold = BOLD_HEADING.pattern.exec(line.trim())?.[2];
+      if (bold) this.#beginSection(BOLD_HEADING.depth, bold);
       const mark = line.indexOf(FENCE_MARK);
       const fence = mark >= 0 ? this.#fences[Number(line.slice(mark + 1))] : undefined;
       const found = fence ? { before: line.slice(0, mark), fence, after: '' } : commandIn(line.trim(), this.#context);
@@ -230,7 +250,14 @@ export class ProseReader {
       text: command,
       part: { id: '', kind: 'command', text: command, host: '', path: '', page },
     };
-    this.listings.push({ precedingText: '', page, segments: [commandSegment(command)], parts: [], inline });
+    this.listings.push({
+      precedingText: '',
+      headings: [],
+      page,
+      segments: [commandSegment(command)],
+      parts: [],
+      inline,
+    });
     return [inline];
   }
 }

@@ -37,10 +37,14 @@ export function readSheet(document: SheetDocument): Sheet {
   disableCommandPatterns(segments);
   const tokens = tokenRoles(segments);
   if (follows('hosts')) correctHostTypos(segments);
-  const guess = guessSetup(steps, Math.max(...pages.map(({ terminals }) => terminals)), follows('hosts'));
+  const guess = guessSetup(steps, Math.max(...pages.map(({ terminals }) => terminals)), {
+    infersHosts: follows('hosts'),
+    readsNames: follows('sections'),
+  });
   const { hosts, defaultHost, roles, statedRoles, managers, daemons } = new HostAssignment(steps, guess, tokens, {
     infersHosts: follows('hosts'),
     followsProse: follows('prose'),
+    followsSections: follows('sections'),
   });
 
   // The user's choice of hosts wins, then the cluster that already runs, then the guess. Hosts correspond by position.
@@ -54,6 +58,7 @@ export function readSheet(document: SheetDocument): Sheet {
       // The user may have created further hosts. A choice lapses only if they have replaced the hosts.
       const isChosen =
         document.corrections[part.id]?.host !== undefined && (!document.setup || terminals.includes(host));
+      if (isChosen) delete part.isHostUnclear;
       listing.parts.push({ ...part, ...correction, host: isChosen ? host : currentNameOf(host) });
     }
     if (listing.inline) listing.inline.part = listing.parts[0]!;
@@ -133,11 +138,12 @@ function readPages(document: SheetDocument, readsMarkers: boolean): ReadPage[] {
 /** Groups a listing's segments into parts. Consecutive commands on one host share a part, and so a button. */
 function partsOf({ segments, page }: Listing, index: number, defaultHost: string): SheetPart[] {
   const parts: SheetPart[] = [];
-  for (const { kind, text: segmentText, comments, host = defaultHost, path = '' } of segments) {
+  for (const { kind, text: segmentText, comments, host = defaultHost, path = '', isHostUnclear } of segments) {
     const text = comments ? `${comments}\n${segmentText}` : segmentText;
     const last = parts.at(-1);
     if (last?.kind === kind && kind !== 'file' && last.host === host) last.text += `\n${text}`;
     else parts.push({ id: `${index + 1}.${parts.length + 1}`, kind, text, host, path, page });
+    if (isHostUnclear) parts.at(-1)!.isHostUnclear = true;
   }
   return parts;
 }

@@ -23,6 +23,8 @@ export interface SheetPart {
   /** Without prompts. It can hold several commands. */
   text: string;
   host: string;
+  /** The text sends the reader to a host that cannot be identified, so `host` is only the default. The user is asked. */
+  isHostUnclear?: true | undefined;
   /** Where a file is saved. Empty if the sheet does not say, and for the other kinds. */
   path: string;
   /** The index of its page. */
@@ -104,6 +106,8 @@ export const READING_RULES = [
   'hosts',
   /** The text above a block says where its commands run. */
   'prose',
+  /** A heading's host holds for its whole section, the text can name hosts, and an unclear host is asked for. */
+  'sections',
 ] as const;
 
 export type ReadingRule = (typeof READING_RULES)[number];

@@ -109,6 +109,8 @@ export class SheetPlayer {
   /** Returns an outcome for each command, and a last one for what they have deployed. */
   async #play(part: SheetPart): Promise<PlayedOutcome[]> {
     const { kind, text, host, path } = part;
+    if (part.isHostUnclear)
+      return [{ outcome: 'needs-user', reason: t`The sheet does not say clearly which host this is for.` }];
     const terminal = this.#terminals.open(host, SIZE);
     if (!terminal)
       return [

@@ -4,11 +4,13 @@ import { isInit, isJoin, normalizeCommand } from '../command-shapes.ts';
 import { splitCommands } from '../commands.ts';
 import type { SheetPart } from '../sheet.ts';
 import type { CommandOutcome } from './outcomes.ts';
+import { subjectsOf } from './subjects.ts';
 
 const STARTS_CONTAINERS = /\bdocker[ -](service create|stack (deploy|up)|(container )?run|compose .*\bup)\b/;
 /** Matches the errors that describe the swarm, and not the command. */
 const LASTING_ERROR = /does not have a leader|needs to be unlocked/;
-const CREATES = /\b(create|deploy|run|build|tag|up)\b/;
+/** These name an image, or Compose's services, among their words. */
+const BUILDS = /\bdocker[ -]((image |buildx )?(build|tag)|compose .*\b(build|up))\b/;
 
 /** Receives the failed parts of "Try this sheet" in order, and finds the root cause of each. */
 export class RootCauseTracker {
@@ -42,15 +44,22 @@ export function causeOf(command: string, lack: Lack | undefined, earlier: readon
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const wordsOf = (command: string): string[] => command.split(/[^\w./-]+/);
 
+/** Returns true if a command creates an object of this kind and name. A service's containers begin with its name. */
+function creates(command: string, kind: string, name: string): boolean {
+  if (BUILDS.test(command) && wordsOf(command).includes(name)) return true;
+  return subjectsOf(command).some((one) => {
+    if (one.kind === 'stack') return kind === 'stack' ? name === one.name : name.startsWith(`${one.name}_`);
+    if (one.kind === 'service' && kind === 'container') return one.isNew && name.split('.')[0] === one.name;
+    return one.isNew && one.kind === kind && one.name === name;
+  });
+}
+
 /**
  * Returns a test for the commands that would have provided the missing dependency (`lack`). If the error names none,
  * the failed command decides: a join needs an init, and a listing needs a deployment.
  */
 function providerTest(failed: string, lack: Lack | undefined): (command: string) => boolean {
   const name = lack?.name ?? '';
-  const creates = (wanted: string, command: string): boolean =>
-    CREATES.test(command) &&
-    wordsOf(command).some((word) => word === wanted || (/ deploy /.test(command) && wanted.startsWith(`${word}_`)));
   switch (lack?.kind) {
     case 'file':
       return (command) =>
@@ -63,12 +72,12 @@ function providerTest(failed: string, lack: Lack | undefined): (command: string)
     case 'node':
       return (command) => isJoin(command) || command.includes('docker-machine create');
     case 'network':
-      return (command) => creates(name, command) || command.includes('network create');
+      return (command) => creates(command, 'network', name) || command.includes('network create');
     case 'service':
     case 'stack':
     case 'container':
     case 'object':
-      return (command) => creates(name, command);
+      return (command) => creates(command, lack.kind, name);
     case 'address':
     case 'containers':
       return (command) => STARTS_CONTAINERS.test(command);
@@ -77,7 +86,8 @@ function providerTest(failed: string, lack: Lack | undefined): (command: string)
       if (/^docker (service ls|stack ls|(container )?(exec|kill))\b/.test(failed))
         return (command) => STARTS_CONTAINERS.test(command);
       return (command) =>
-        /^docker (service ps|stack (ps|services)) /.test(failed) && creates(wordsOf(failed).at(-1)!, command);
+        /^docker (service ps|stack (ps|services)) /.test(failed) &&
+        creates(command, wordsOf(failed)[1]!, wordsOf(failed).at(-1)!);
     default:
       return () => false;
   }

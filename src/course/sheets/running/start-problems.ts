@@ -4,12 +4,18 @@ import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { ContainerView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { missingDirectory } from './missing-dependencies.ts';
 import { asInlineCode } from './outcomes.ts';
+import { subjectsOf } from './subjects.ts';
 
 type ClusterState = Pick<Snapshot, 'now' | 'services' | 'tasks' | 'machines'>;
 
 const DEPLOYS = /\b(service (create|update|scale|rollback)|stack (deploy|up))\b/;
 const DETACHES = /\b(run|up)\b.* (-[a-z]*d[a-z]*|--detach)\b/s;
+/** Such a command can take away what a running service or container needs. */
+const DISTURBS =
+  /\b(rm|remove|down|stop|kill|pause|restart|leave|disconnect|update|scale|deploy|prune|reboot|poweroff|shutdown|halt|iptables|ufw)\b/;
 const ROLLS_BACK = /service rollback|--rollback(?![\w-])/;
+/** Matches the state of an update that is under way, has paused or was taken back. */
+const UNFINISHED_UPDATE = /^(updating|paused|rollback)/;
 /** A task or container that fails later than this, in microseconds, counts as having started. */
 const STARTUP_WINDOW = 60e6;
 /** A task that ends within this time has ended at once. It includes the restart delay and the pull of the image. */
@@ -28,13 +34,38 @@ const containersOf = ({ machines }: ClusterState): ContainerView[] => machines.f
 
 /** Returns the ids of the services and plain containers that a command has created or changed. */
 export function deployedBy(command: string, before: ClusterState, after: ClusterState): string[] {
-  const words = new Set(command.split(/[^\w.-]+/));
+  const changed = subjectsOf(command).filter(({ isNew }) => !isNew);
   const known = new Set([...before.services, ...containersOf(before)].map(({ id }) => id));
-  const isMeant = ({ id, name, stack = '' }: ServiceView): boolean =>
-    !known.has(id) || words.has(name) || (stack !== '' && words.has(stack));
+  const names = new Set(after.services.map(({ name }) => name));
+  const isMeant = ({ id, name, stack }: ServiceView): boolean =>
+    !known.has(id) ||
+    changed.some((one) =>
+      one.kind === 'stack' ? one.name === stack : names.has(one.name) ? one.name === name : id.startsWith(one.name),
+    );
   return [
     ...(DEPLOYS.test(command) ? after.services.filter(isMeant) : []),
     ...(DETACHES.test(command) ? containersOf(after).filter(({ id, taskId }) => !taskId && !known.has(id)) : []),
+  ].map(({ id }) => id);
+}
+
+/**
+ * Returns those of the `ids` that have started, so that no later failure is their block's. They have run for a minute,
+ * or run steadily while `nextCommand`, which may disturb them, begins.
+ */
+export function startedAmong(ids: readonly string[], cluster: ClusterState, nextCommand = ''): string[] {
+  const latest = cluster.now - (DISTURBS.test(nextCommand) ? MONITOR_PERIOD : STARTUP_WINDOW);
+  const isSteady = (service: ServiceView): boolean =>
+    service.desired > 0 &&
+    !UNFINISHED_UPDATE.test(service.updateStatus?.state ?? '') &&
+    cluster.tasks.filter(
+      ({ serviceId, state, desiredState, since }) =>
+        serviceId === service.id && state === 'running' && desiredState === 'running' && since <= latest,
+    ).length >= service.desired;
+  return [
+    ...cluster.services.filter((service) => ids.includes(service.id) && isSteady(service)),
+    ...containersOf(cluster).filter(
+      ({ id, state, startedAt }) => ids.includes(id) && state === 'running' && (startedAt ?? Infinity) <= latest,
+    ),
   ].map(({ id }) => id);
 }
 
@@ -73,7 +104,7 @@ export function findStartProblem(
       return { id, reason: () => t`The update of ${service} has failed, and was rolled back.` };
     const stableCount =
       running - cluster.tasks.filter((task) => task.serviceId === id && hasJustStarted(task, cluster)).length;
-    const failed = stableCount < desired || state.endsWith('paused') ? failedStart(cluster.tasks, id) : undefined;
+    const failed = stableCount < desired || state.endsWith('paused') ? failedStart(cluster.tasks, deployed) : undefined;
     if (!failed && stableCount <= 0 && desired > 0 && !mode.endsWith('job') && keepsEnding(cluster.tasks, id))
       return { id, reason: () => t`The tasks of ${service} end at once, and Swarm keeps replacing them.` };
     if (!failed) continue;
@@ -130,11 +161,19 @@ function adviceAfterExit({ name, left }: ServiceView): string {
 const hasJustStarted = ({ state, since }: TaskView, { now }: ClusterState): boolean =>
   state === 'running' && now - since < MONITOR_PERIOD;
 
-/** Returns the service's latest task with an error, unless it was stopped on purpose or had run for a while. */
-function failedStart(tasks: readonly TaskView[], service: string): TaskView | undefined {
-  const failed = tasks.filter(
-    ({ serviceId, err, exitCode }) => serviceId === service && err !== '' && exitCode !== LOST_EXIT_CODE,
-  );
+/**
+ * Returns the service's latest task with an error, unless it was stopped on purpose, had run for a while, or finds no
+ * node after its slot has lost one.
+ */
+function failedStart(all: readonly TaskView[], { id, updateStatus }: ServiceView): TaskView | undefined {
+  const tasks = all.filter(({ serviceId }) => serviceId === id);
+  // During an update, it is the new version that has no node.
+  const isUpdating = /^(updating|.*paused|.*started)$/.test(updateStatus?.state ?? '');
+  const hasLostItsNode = ({ state, slot }: TaskView): boolean =>
+    state === 'pending' &&
+    !isUpdating &&
+    tasks.some((one) => one.slot === slot && slot > 0 && one.containerId !== null && !hasExited(one));
+  const failed = tasks.filter((task) => task.err !== '' && task.exitCode !== LOST_EXIT_CODE && !hasLostItsNode(task));
   const latest = failed.toSorted((a, b) => b.createdAt - a.createdAt)[0];
   if (!latest) return undefined;
   if (SIGNAL_EXIT_CODES.includes(latest.exitCode ?? 0)) return latest.err.includes('unhealthy') ? latest : undefined;

@@ -84,7 +84,7 @@ function RunnableCard({ part, onEdit }: { part: SheetPart; onEdit(): void }): JS
           className="mr-auto min-w-0 shrink! px-1.5! font-semibold"
           sections={() => hostChoices(part)}
         >
-          <span className="truncate">{t`on ${host}`}</span>
+          <span className="truncate">{part.isHostUnclear ? t`on which host?` : t`on ${host}`}</span>
         </Menu>
         {isDone && <Check role="img" aria-label={t`Done`} size={16} className="flex-none text-good" />}
         {status === 'ran' && <span className="flex-none text-t2">{t`Ran`}</span>}
@@ -144,13 +144,13 @@ function ValueButton({ piece: { value, written }, onClick }: { piece: ValuePiece
   );
 }
 
-function hostChoices({ id, host: current }: SheetPart): MenuSection[] {
+function hostChoices({ id, host: current, isHostUnclear }: SheetPart): MenuSection[] {
   const existing = useCluster.getState().snapshot?.machines.map(({ name }) => name) ?? [];
   const hosts = new Set([...existing, ...(useSheet.getState().open?.sheet.setup.hosts ?? [])]);
   const items = [...hosts].map((host) => ({
     label: host,
     isName: true,
-    checked: host === current,
+    checked: host === current && !isHostUnclear,
     onAction: () => correctPart(id, { host }),
   }));
   return [{ selection: 'single', items }];

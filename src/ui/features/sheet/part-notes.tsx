@@ -63,6 +63,13 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
         <RewordButton part={part} command={waitingText ?? ''} from={run.next} />
       </ValueForm>
     );
+  if (run?.is === 'asking-host')
+    return (
+      <NoteRow>
+        <p role="status" className="w-full text-t2">{t`The sheet does not say clearly which host this is for.`}</p>
+        <HostButtons part={part} hosts={useSheet.getState().open!.sheet.setup.hosts} from={0} limit={Infinity} />
+      </NoteRow>
+    );
   if (run?.is === 'blocked')
     return (
       <NoteRow>

@@ -109,13 +109,18 @@ interface RetryProps {
 }
 
 /** Offers to run the part (code block) on another host, which it then keeps. */
-export function HostButtons({ part, from, hosts }: RetryProps & { hosts: readonly string[] }): JSX.Element[] {
+export function HostButtons({
+  part,
+  from,
+  hosts,
+  limit = MAX_CHOICES,
+}: RetryProps & { hosts: readonly string[]; limit?: number }): JSX.Element[] {
   const runOn = (host: string): void => {
     correctPart(part.id, { host });
-    void runPart({ ...part, host }, from);
+    void runPart({ ...part, host, isHostUnclear: undefined }, from);
   };
   return hosts
-    .slice(0, MAX_CHOICES)
+    .slice(0, limit)
     .map((host) => <RemedyButton key={host} onClick={() => runOn(host)}>{t`Run on ${host}`}</RemedyButton>);
 }
 

@@ -17,7 +17,7 @@ import {
 } from '../../../course/sheets/running/outcomes.ts';
 import { hidesMissingManager } from '../../../course/sheets/running/preparations.ts';
 import { type Repair, repairFor } from '../../../course/sheets/running/repairs.ts';
-import { deployedBy } from '../../../course/sheets/running/start-problems.ts';
+import { deployedBy, startedAmong } from '../../../course/sheets/running/start-problems.ts';
 import type { SheetDocument, SheetPart } from '../../../course/sheets/sheet.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setPlaying } from '../../actions/time-control.ts';
@@ -133,7 +133,8 @@ class PartRunner {
 
   /** Runs the commands from `next` on. It stops at a failure, or pauses with a question to the user. */
   async execute(): Promise<void> {
-    const { kind, host } = this.#part;
+    const { kind, host, isHostUnclear } = this.#part;
+    if (isHostUnclear) return this.#pause({ is: 'asking-host' });
     // When a failed command is retried, its repair is tried first, because the user may have supplied what it lacked.
     const { lack, directory = '', next: failedIndex } = this.#previousResult ?? {};
     if (failedIndex === this.next)
@@ -210,9 +211,12 @@ class PartRunner {
   async #runCommand(text: string, before: Snapshot): Promise<RunResult | undefined> {
     const { host } = this.#part;
     const { next } = this;
-    // The services and containers that this command names no longer count as the result of an earlier part.
-    const ids = deployedBy(text, before, before);
-    for (const id of Object.keys(useSheet.getState().ends)) changePart(id, { is: 'superseded', ids });
+    // An earlier part no longer answers for the services that this command changes, or may disturb after their start.
+    const changed = deployedBy(text, before, before);
+    for (const [id, end] of Object.entries(useSheet.getState().ends)) {
+      changePart(id, { is: 'superseded', ids: changed });
+      changePart(id, { is: 'settled', ids: startedAmong(end?.deployed ?? [], before, text) });
+    }
     const stopListening = onCommandNeedsTime(() => setPlaying(true), this.#signal);
     const status = await runInTerminal(host, text).finally(waitForLatestSnapshot).finally(stopListening);
     if (!this.#mayRecord) return { failure: '', next };

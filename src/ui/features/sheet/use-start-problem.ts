@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { findStartProblem, objectExists } from '../../../course/sheets/running/start-problems.ts';
+import { findStartProblem, objectExists, startedAmong } from '../../../course/sheets/running/start-problems.ts';
 import type { SheetPart } from '../../../course/sheets/sheet.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { PartResult } from '../../player/sheet/part-state.ts';
@@ -35,5 +35,11 @@ export function useStartProblem({ id, text }: SheetPart, end: PartResult | undef
     if (!end || end !== useSheet.getState().ends[id] || shown.reason === (earlier?.reason ?? '')) return;
     changePart(id, { is: 'observed', trouble: shown.reason ? { id: shown.id, reason: shown.reason } : undefined });
   }, [id, end, shown, earlier]);
+  const started = useCluster(
+    useShallow((state) =>
+      state.snapshot && deployed.length > 0 && !isPast(state) ? startedAmong(deployed, state.snapshot) : [],
+    ),
+  );
+  useEffect(() => changePart(id, { is: 'settled', ids: started }), [id, started]);
   return shown;
 }

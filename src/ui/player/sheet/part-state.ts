@@ -32,6 +32,8 @@ export type PartRun =
   | { is: 'blocked'; command: string; next: number }
   /** Saving would replace a text that is not the sheet's. */
   | { is: 'overwriting' }
+  /** The sheet does not say clearly on which host the part belongs. */
+  | { is: 'asking-host' }
   /** The run waits for the user's value for the placeholder `key`. */
   | { is: 'asking'; key: string; next: number };
 
@@ -54,6 +56,8 @@ export type PartEvent =
   | { is: 'corrected'; keepsProgress: boolean }
   /** A later command changes these services, so their failure no longer counts against this part. */
   | { is: 'superseded'; ids: readonly string[] }
+  /** These services and containers have started, so no later failure counts against this part. */
+  | { is: 'settled'; ids: readonly string[] }
   | { is: 'observed'; trouble: PartResult['trouble'] }
   | { is: 'tried'; verdict: PartVerdict | undefined };
 
@@ -74,9 +78,12 @@ export function reducePart(state: PartState, event: PartEvent): PartState {
     case 'corrected':
       return event.keepsProgress && end?.next ? { end: { ...end, failure: '', lack: undefined } } : {};
     case 'superseded':
-      return end?.deployed?.some((id) => event.ids.includes(id))
-        ? withResult({ deployed: end.deployed.filter((id) => !event.ids.includes(id)) })
-        : state;
+    case 'settled': {
+      if (!end?.deployed?.some((id) => event.ids.includes(id))) return state;
+      const hasRecovered = event.is === 'settled' && event.ids.includes(end.trouble?.id ?? '');
+      const deployed = end.deployed.filter((id) => !event.ids.includes(id));
+      return withResult({ deployed, ...(hasRecovered && { trouble: undefined }) });
+    }
     case 'observed':
       return withResult({ trouble: event.trouble });
     case 'tried':
