@@ -26,13 +26,7 @@ import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import type { RequestCount } from '../protocol/story.ts';
 import { type Checkpoint, Checkpointer, stateOf } from './checkpoint.ts';
-import {
-  Connections,
-  type ConnectionsState,
-  hostNetworkInfo,
-  hostProcess,
-  initialConnections,
-} from './client-connections.ts';
+import { Connections, type ConnectionsState, initialConnections } from './client-connections.ts';
 import { clientTargets } from './client-targets.ts';
 import { registryAt } from './cluster-registries.ts';
 import { withReport } from './command-log.ts';
@@ -42,6 +36,7 @@ import { isLocked } from './file-locks.ts';
 import { formCluster } from './form-cluster.ts';
 import { Hardware, type HardwareState, initialHardware } from './hardware/hardware.ts';
 import { changeHostFiles, exportFolders, hostFilesOf } from './host-files.ts';
+import { hostNetworkInfo, hostProcess } from './host-network-info.ts';
 import { Inference, type InferenceState, initialInference } from './inference.ts';
 import { inventoryOf } from './inventory.ts';
 import { hex32 } from './kernel/ids.ts';

@@ -5,10 +5,10 @@ import { deepEqual } from '../lib/deep-equal.ts';
 import { type ClosedPort, type FilteredPort, type Firewall, NO_FIREWALL } from '../protocol/firewall.ts';
 import type { MachineView } from '../protocol/snapshot.ts';
 import { MANAGER_PORT } from '../protocol/swarm-ports.ts';
-import { hostNetworkInfo } from './client-connections.ts';
 import { noteOrigin } from './hardware/fault-origins.ts';
 import type { Hardware } from './hardware/hardware.ts';
 import { CLIENT_PORT, incomingPacket } from './hardware/input-filter.ts';
+import { hostNetworkInfo } from './host-network-info.ts';
 import type { Machine } from './machine.ts';
 import { outsideAddress } from './network/flows/routing.ts';
 

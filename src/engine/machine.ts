@@ -9,7 +9,6 @@ import type { ApiChunk, ApiRequest, ApiResponse } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { Start } from '../protocol/start.ts';
 import { GOSSIP_PORT, MANAGER_PORT } from '../protocol/swarm-ports.ts';
-import { hostNetworkInfo } from './client-connections.ts';
 import { recreateBridgeDevices } from './dockerd/bridge-devices.ts';
 import { Dockerd } from './dockerd/dockerd.ts';
 import type { DockerdHost, SwarmStatus } from './dockerd/host.ts';
@@ -18,6 +17,7 @@ import type { DaemonEnvironment, DaemonSettings } from './hardware/daemon-part.t
 import { diskFlush } from './hardware/disk.ts';
 import { noteFaults } from './hardware/fault-origins.ts';
 import { type Envelope, type Hardware, type MachineHardware, PROGRAM_EVENTS } from './hardware/hardware.ts';
+import { hostNetworkInfo } from './host-network-info.ts';
 import type { Inference } from './inference.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { Random } from './kernel/random.ts';
