@@ -6,7 +6,7 @@ import { isInDoubt } from '../../assessment/nodes.ts';
 import type { Quorum } from '../../assessment/quorum.ts';
 import { type EventRef, earliest, isAfter, latest, refOf } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
-import type { Situation } from './situation.ts';
+import type { Observations } from './observations.ts';
 
 export interface AbsentNode {
   name: string;
@@ -31,10 +31,10 @@ export const hasDeparted = (outage: NodeOutage | null): outage is 'left' | 'stat
   outage === 'left' || outage === 'state-lost';
 
 /** Returns true if the node's host has joined the swarm again, under another id. */
-export const hasRejoinedAsNewNode = ({ id, machine }: AbsentNode, { nodeWithId }: Situation): boolean =>
+export const hasRejoinedAsNewNode = ({ id, machine }: AbsentNode, { nodeWithId }: Observations): boolean =>
   Boolean(machine?.nodeId && machine.nodeId !== id && nodeWithId(machine.nodeId));
 
-export function absentNodes(situation: Situation): AbsentNode[] {
+export function absentNodes(situation: Observations): AbsentNode[] {
   const { snapshot, history, machineNamed } = situation;
   const absent: AbsentNode[] = [];
   const add = (name: string, id: string, role: NodeView['role'], node?: NodeView): void => {
@@ -81,7 +81,7 @@ function outageSince(
   id: string,
   machine: MachineView | undefined,
   node: NodeView | undefined,
-  { snapshot: { links, quorum, nodes }, assessment, reach, history }: Situation,
+  { snapshot: { links, quorum, nodes }, assessment, reach, history }: Observations,
 ): Pick<AbsentNode, 'outage' | 'since' | 'silentSince' | 'wasCutOff'> | null {
   const hostFault = assessment.nodes.get(name)?.outage;
   if (hostFault === 'unknown') return null;

@@ -22,7 +22,7 @@ import {
   type WorkProfile,
 } from '../load/capacity.ts';
 import { steadyRate, sum } from '../load/steady-rate.ts';
-import type { Situation } from './situation.ts';
+import type { Observations } from './observations.ts';
 
 /** From this share of the capacity, a queue hardly shrinks. */
 const SATURATED_SHARE = 0.95;
@@ -57,14 +57,14 @@ export interface Overload {
 /** A backlog's `until` is null while it lasts. */
 const isRecent = ({ until }: Behind, now: Micros): boolean => until === null || now - until < RECOVERY_REPORTED_FOR;
 
-export function findOverloads(situation: Situation): Overload[] {
+export function findOverloads(situation: Observations): Overload[] {
   const { taskLoads, services } = situation.snapshot;
   if (!taskLoads?.length) return [];
   const queues = longQueues(situation);
   return services.flatMap((service) => overloadOf(service, queues, situation) ?? []);
 }
 
-function longQueues(situation: Situation): Queue[] {
+function longQueues(situation: Observations): Queue[] {
   const { snapshot, tasks, now } = situation;
   const queues: Queue[] = [];
   for (const { power, containers } of snapshot.machines)
@@ -82,7 +82,7 @@ function longQueues(situation: Situation): Queue[] {
 }
 
 /** Returns null if the service has no recent backlog, only a harmless burst, or no backlog but too little capacity. */
-function overloadOf(service: ServiceView, queues: readonly Queue[], situation: Situation): Overload | null {
+function overloadOf(service: ServiceView, queues: readonly Queue[], situation: Observations): Overload | null {
   const { snapshot, now } = situation;
   const all = snapshot.taskLoads ?? [];
   const loads = all.filter((load) => {
@@ -145,7 +145,7 @@ function isBurst({ since, until }: Behind, loads: readonly TaskLoad[], saturatio
   return Array.from({ length: age + 1 }, (_, at) => rateAt(at)).every((rate) => rate < saturationRate);
 }
 
-const queueOf = (id: string, queues: readonly Queue[], { snapshot }: Situation): Queue | undefined =>
+const queueOf = (id: string, queues: readonly Queue[], { snapshot }: Observations): Queue | undefined =>
   queues.find(({ service }) => callNeighbours(id, 'called', snapshot).includes(service.id));
 
 /** Returns the queue that this service holds up. A slow database's backlog piles up in its worker's queue. */
@@ -153,7 +153,7 @@ function queueHeldUp(
   { id }: ServiceView,
   loads: readonly TaskLoad[],
   queues: readonly Queue[],
-  situation: Situation,
+  situation: Observations,
 ): Queue | undefined {
   const capacity = sum(loads.map((load) => load.capacity));
   const isSaturated = sum(loads.map(({ answering }) => answering)) >= SATURATED_SHARE * capacity;
@@ -167,13 +167,13 @@ function queueHeldUp(
 }
 
 /** Returns the seconds for which a worker waits for the services that it calls, per item. */
-function pauseOf({ id }: ServiceView, { snapshot }: Situation): number {
+function pauseOf({ id }: ServiceView, { snapshot }: Observations): number {
   const costOf = (called: string): Micros => snapshot.taskLoads?.find(({ service }) => service === called)?.cost ?? 0;
   return sum(callNeighbours(id, 'called', snapshot).map(costOf)) / SECOND;
 }
 
 /** Returns the requests a second. A task's counts end with it, so only the seconds since the last loss are used. */
-function arrivalRate(service: ServiceView, situation: Situation): number {
+function arrivalRate(service: ServiceView, situation: Observations): number {
   const serviceLoads = (situation.snapshot.taskLoads ?? []).filter((load) => load.service === service.id);
   const loss = latest(situation.taskRecordsOf(service.id).flatMap(({ stopped, exited }) => [stopped, exited]));
   const secondsSinceLoss = loss ? Math.floor(situation.now / SECOND) - Math.ceil(loss.at / SECOND) : ARRIVAL_SECONDS;
@@ -192,7 +192,7 @@ function arrivalRate(service: ServiceView, situation: Situation): number {
 }
 
 /** Returns a task that is behind because it gets far more than its share, while another gets no requests at all. */
-function findHotTask(loads: readonly TaskLoad[], service: ServiceView, situation: Situation): TaskLoad | undefined {
+function findHotTask(loads: readonly TaskLoad[], service: ServiceView, situation: Observations): TaskLoad | undefined {
   const lastStart = latest(situation.taskRecordsOf(service.id).map(({ running }) => running));
   // The rates mean little just after a task has started.
   if (lastStart && situation.now - lastStart.at < (RATE_SECONDS + 2) * SECOND) return undefined;

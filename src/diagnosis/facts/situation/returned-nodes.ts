@@ -2,8 +2,9 @@
 import { blockTowards } from '../../../protocol/reachability.ts';
 import type { MachineView, NodeView } from '../../../protocol/snapshot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
+import type { AbsentNode } from './absent-nodes.ts';
 import { disconnectedManager, unreachableLeader } from './absent-nodes.ts';
-import type { Situation } from './situation.ts';
+import type { Observations } from './observations.ts';
 
 export interface ReturnedMachine {
   machine: MachineView;
@@ -24,7 +25,7 @@ export const REJOINS_WITHIN = 120 * SECOND;
 /** A broken session is closed within this time: a heartbeat is due, and then times out. */
 const SESSION_PROVED_AFTER = 11 * SECOND;
 
-export function returnedMachines(situation: Situation): ReturnedMachine[] {
+export function returnedMachines(situation: Observations, absent: readonly AbsentNode[]): ReturnedMachine[] {
   const { history, now } = situation;
   if (situation.lastInput === 'unknown') return watchedReturns(situation);
   // No node can rejoin while the only manager is disconnected.
@@ -50,7 +51,7 @@ export function returnedMachines(situation: Situation): ReturnedMachine[] {
     else for (const other of situation.snapshot.machines) if (other.name !== name) add(other.name, repaired, true);
   }
   // Then leave out the hosts that have failed, left, joined anew or been shut out since.
-  const stillFaulty = new Set(situation.absent.filter(({ outage }) => outage).map(({ id }) => id));
+  const stillFaulty = new Set(absent.filter(({ outage }) => outage).map(({ id }) => id));
   return [...repairs].flatMap(([name, repair]) => {
     const machine = situation.machineNamed(name);
     const node = situation.nodeWithId(machine?.nodeId);
@@ -69,7 +70,7 @@ export function returnedMachines(situation: Situation): ReturnedMachine[] {
 }
 
 /** Returns true if another fault stops every connection of a node to the managers. */
-function isKeptOut(machine: MachineView, { reach, snapshot, history }: Situation): boolean {
+function isKeptOut(machine: MachineView, { reach, snapshot, history }: Observations): boolean {
   if (unreachableLeader(machine, reach, history)) return true;
   const isBlocked = (manager: MachineView): boolean =>
     manager !== machine && blockTowards(machine, manager, snapshot.links) !== null;
@@ -80,7 +81,7 @@ function isKeptOut(machine: MachineView, { reach, snapshot, history }: Situation
 }
 
 /** Returns true if the agent's session (its connection to a manager) has lasted long enough to be the working one. */
-const hasKeptSession = (name: string, repaired: EventRef, { history, now }: Situation): boolean =>
+const hasKeptSession = (name: string, repaired: EventRef, { history, now }: Observations): boolean =>
   (history.nodes.sessionless.get(name)?.at ?? now) - repaired.at >= SESSION_PROVED_AFTER;
 
 /** Returns true if a worker's session outlasted its fault, so that only the leader's later loss keeps it unheard. */
@@ -88,7 +89,7 @@ function hasLostLeaderSince(
   { name, role }: MachineView,
   node: NodeView | undefined,
   repaired: EventRef,
-  { history }: Situation,
+  { history }: Observations,
 ): boolean {
   const { sessionless, nodes } = history.nodes;
   const { down, ready } = nodes.get(node?.id ?? '') ?? {};
@@ -98,7 +99,7 @@ function hasLostLeaderSince(
 }
 
 /** Returns true if a node has been marked Down since it rejoined. */
-function wasLostAgain({ name, nodeId }: MachineView, repaired: EventRef, situation: Situation): boolean {
+function wasLostAgain({ name, nodeId }: MachineView, repaired: EventRef, situation: Observations): boolean {
   const { nodes, machines } = situation.history.nodes;
   const { down, ready } = nodes.get(nodeId ?? '') ?? {};
   if (!down || situation.nodeWithId(nodeId)?.state !== 'down') return false;
@@ -108,7 +109,7 @@ function wasLostAgain({ name, nodeId }: MachineView, repaired: EventRef, situati
 }
 
 /** A watched (real) swarm shows no repair, only a node that is Ready after it was Down. */
-function watchedReturns({ history, now, machineNamed, nodeWithId }: Situation): ReturnedMachine[] {
+function watchedReturns({ history, now, machineNamed, nodeWithId }: Observations): ReturnedMachine[] {
   return [...history.nodes.nodes].flatMap(([id, { down, ready }]) => {
     if (!down || !ready || !isAfter(ready, down) || now - ready.at >= REJOINS_WITHIN) return [];
     const node = nodeWithId(id);
@@ -120,13 +121,13 @@ function watchedReturns({ history, now, machineNamed, nodeWithId }: Situation): 
 }
 
 /** Returns the names of the managers at the time of this event. */
-const managersAt = (event: EventRef, { snapshot, history, machineNamed }: Situation): string[] =>
+const managersAt = (event: EventRef, { snapshot, history, machineNamed }: Observations): string[] =>
   (snapshot.quorum?.members ?? [])
     .map(({ machine }) => machine)
     .filter((name) => !isAfter(history.raft.admitted.get(machineNamed(name)?.nodeId ?? ''), event));
 
 /** Returns the machines that were cut off from the largest group of managers before this event, and are not now. */
-function healedBy(restored: EventRef, situation: Situation): string[] {
+function healedBy(restored: EventRef, situation: Observations): string[] {
   const { machines } = situation.snapshot;
   const { links } = situation.history;
   const managers = managersAt(restored, situation);
@@ -150,7 +151,7 @@ function healedBy(restored: EventRef, situation: Situation): string[] {
 }
 
 /** Returns true if a manager was Down for a cut link to the leader, which this event restored. */
-function regainsLeader({ name, nodeId, role }: MachineView, restored: EventRef, { history }: Situation): boolean {
+function regainsLeader({ name, nodeId, role }: MachineView, restored: EventRef, { history }: Observations): boolean {
   if (role !== 'manager') return false;
   const { leader = name, ended } = history.raft.before(restored) ?? {};
   const { down, ready } = history.node(nodeId) ?? {};
@@ -167,7 +168,7 @@ function rejoinedAt(
   machine: MachineView,
   node: NodeView | undefined,
   repaired: EventRef,
-  situation: Situation,
+  situation: Observations,
 ): EventRef | null {
   const { now, history, reach } = situation;
   if (now < repaired.at + BOOT_TIME || machine.daemon !== 'running') return null;

@@ -33,6 +33,7 @@ import type { ServiceRecord } from '../history/service-history.ts';
 import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
 import { type AbsentNode, absentNodes, hasDeparted, lostMembers } from './absent-nodes.ts';
 import { type DeadTask, deadTasks } from './dead-tasks.ts';
+import type { Key, Observations } from './observations.ts';
 import { findOverloads, type Overload } from './overloads.ts';
 import { type ReturnedMachine, returnedMachines } from './returned-nodes.ts';
 import type { FilterCaches } from './selections.ts';
@@ -52,12 +53,9 @@ export interface PausedTask {
   container: ContainerView;
 }
 
-/** A name or an id to look up. A missing one finds nothing. */
-type Key = string | null | undefined;
-
 const POLLED_WITHIN: Micros = 5 * SECOND;
 
-export class Situation {
+export class Situation implements Observations {
   readonly snapshot: Snapshot;
   readonly history: History;
   readonly tasks: TaskIndex;
@@ -230,7 +228,7 @@ export class Situation {
 
   /** The hosts whose fault was repaired recently. */
   get returned(): ReturnedMachine[] {
-    this.#returned ??= returnedMachines(this);
+    this.#returned ??= returnedMachines(this, this.absent);
     return this.#returned;
   }
 
@@ -247,7 +245,7 @@ export class Situation {
 
   /** The tasks that the managers count as running, although their containers no longer run. */
   get deadTasks(): DeadTask[] {
-    this.#dead ??= deadTasks(this);
+    this.#dead ??= deadTasks(this, this.absent);
     return this.#dead;
   }
 
