@@ -18,7 +18,7 @@ jobs:
         shard: [simulations, course, units, browser-1, browser-2, browser-3, browser-4, browser-5, browser-6]
     # As root on Debian, the tests install Chromium themselves.
     container:
-      image: node:26-bookworm
+      image: node:26-trixie
       options: --init --shm-size=2g
     timeout-minutes: 30
     steps:

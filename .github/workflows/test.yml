@@ -12,7 +12,7 @@ jobs:
     runs-on: ubuntu-latest
     # `.ci/run` installs Debian's browsers, which Ubuntu does not package.
     container:
-      image: node:26-bookworm
+      image: node:26-trixie
       options: --init --shm-size=2g
     timeout-minutes: 45
     steps:

@@ -29,7 +29,7 @@ test('the oldest version in package.json is accepted', () => {
 
 test("the workflows test the Node.js that is required, which is that of the watcher's image", () => {
   const [major] = manifest.engines.node.match(/\d+/);
-  expect(workflow('test').jobs.test.container.image).toBe(`node:${major}-bookworm`);
+  expect(workflow('test').jobs.test.container.image).toBe(`node:${major}-trixie`);
   expect(read('src/node/watch/Dockerfile')).toContain(`NODE_IMAGE=node:${major}-`);
 });
 

@@ -1,6 +1,6 @@
 # The image of `swarmscope watch`, which examples/watch.yml runs.
 # Built from the project's root: docker build -t swarmscope -f src/node/watch/Dockerfile .
-ARG NODE_IMAGE=node:26-bookworm-slim
+ARG NODE_IMAGE=node:26-trixie-slim
 
 FROM $NODE_IMAGE AS build
 WORKDIR /swarmscope
