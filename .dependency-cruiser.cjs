@@ -1,5 +1,5 @@
 // The direction of imports under src/ (see docs/architecture.md). A broken rule fails `npm test`.
-// Cycles between folders are found by src/testing/lint/check-folders.ts.
+// Cycles between folders and between files are found by src/testing/lint/check-folders.ts.
 
 const belowSandbox = ['diagnosis', 'content', 'cli', 'shell', 'images', 'engine', 'docker', 'lib', 'protocol'];
 
@@ -55,12 +55,6 @@ const uiLayers = ['app', 'features', 'player', 'views', 'actions', 'narration', 
 
 module.exports = {
   forbidden: [
-    {
-      name: 'no-cycles',
-      severity: 'error',
-      from: {},
-      to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
-    },
     ...Object.entries(mayImport).map(([folder, others]) => ({
       name: `${folder}-imports-only-lower-folders`,
       severity: 'error',

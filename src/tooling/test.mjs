@@ -41,7 +41,7 @@ const CHECKS = {
     'e2e',
   ],
   lint: ['node_modules/@biomejs/biome/bin/biome', 'check', '.'],
-  'folder cycles': ['src/tooling/run.mjs', 'src/testing/lint/check-folders.ts'],
+  'import cycles': ['src/tooling/run.mjs', 'src/testing/lint/check-folders.ts'],
   'image names': ['src/tooling/run.mjs', 'src/testing/lint/check-engine.ts'],
 };
 
