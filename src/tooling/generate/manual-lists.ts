@@ -4,7 +4,6 @@ import { paths } from '../../course/outline.ts';
 import { SERVER_IMAGES } from '../../images/catalogue/entries.ts';
 import { STORE_IMAGES } from '../../images/catalogue/stores-table.ts';
 import { PROBLEM_IDS, SEVERITIES } from '../../protocol/stack-problems.ts';
-import { titleOf } from '../../stacks/failure-test/problems.ts';
 import type { GeneratedFile } from './generated-file.ts';
 
 /** A place in a page, and the text that belongs there. */
@@ -24,7 +23,7 @@ const table = (lastHeading: string, rows: readonly string[][]): Part => [
 ];
 
 const lessons = paths.map(({ title, chapters }) => [title, code(chapters.flatMap((chapter) => chapter.lessons))]);
-const problems = PROBLEM_IDS.map((id) => [code([id]), SEVERITIES[id], titleOf(id)]);
+const problems = (severity: string): string[] => PROBLEM_IDS.filter((id) => SEVERITIES[id] === severity);
 const standIns = Object.entries(SERVER_IMAGES).flatMap(([name, { program }]) => (program ? [] : name));
 const stores = STORE_IMAGES.map(({ family }) => family);
 
@@ -39,6 +38,6 @@ function pageWith(path: string, ...parts: Part[]): GeneratedFile {
 
 export const generate = (): GeneratedFile[] => [
   pageWith('docs/course.md', table('Lessons and tests, in order', lessons)),
-  pageWith('docs/your-stack.md', table('Problem', problems)),
+  pageWith('docs/your-stack.md', list('- Errors', problems('error')), list('- Risks', problems('risk'))),
   pageWith('docs/images.md', list('a wrong target port is refused', standIns), list('keep their data', stores)),
 ];
