@@ -11,16 +11,20 @@ import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { reservedByNode } from '../../../state/reservations.ts';
 import { nodeOfMachine, nodeWithId, taskWithId } from '../../../state/rows.ts';
+import { tilesByMachine } from '../../parts/columns/node-tiles.ts';
 import { cardNode } from '../../parts/columns/plan.ts';
 import { rememberedServiceStyles, serviceStylesOf } from '../../parts/columns/service-styles.ts';
+import { dispatcherOf } from '../../shared/dispatcher-of.ts';
 import { hostCondition, type NodeCondition, nodeConditions } from '../../shared/node-condition.ts';
 import { type StatusLine, TIME_PLACEHOLDER } from '../../shared/node-line.ts';
 import { missedHeartbeats } from '../../shared/node-problems.ts';
 import { type NodeStatus, type StatusNote, secondsText } from '../../shared/node-status.ts';
 import { electionTimer } from '../../shared/node-timer.ts';
+import { partitionSidesOf } from '../../shared/partition-sides.ts';
 import { ENDED_TASK_SHOWN_FOR, hasEnded, isWantedDown } from '../../shared/task-states.ts';
 import { cutsOf } from '../../shared/tools/cuts.ts';
-import { type NodeModel, type OverviewModel, overviewModel } from '../model/model.ts';
+import type { NodeModel, OverviewModel } from '../model/model.ts';
+import { raftOf } from '../model/raft-model.ts';
 import { sessionOf } from '../model/sessions.ts';
 import { type GroupedTasks, groupTasks } from './grouped-tasks.ts';
 import { fullTile, isSteady, type MapTile, steadyTile } from './steady-tile.ts';
@@ -58,7 +62,8 @@ export class MapModelBuilder {
   /** `shown` has the rows of `snapshot` that pass the filter. */
   describe(snapshot: Snapshot, shown = snapshot): MapModel {
     this.#grouped = groupTasks(snapshot.tasks, this.#grouped);
-    const { raft, leader, islands } = this.#updateTiles(snapshot, shown);
+    this.#updateTiles(snapshot, shown);
+    const [raft, leader, islands] = [raftOf(snapshot), dispatcherOf(snapshot), partitionSidesOf(snapshot)];
     const members = snapshot.quorum?.members.map(({ machine }) => machine);
     const { faultyLinks } = cutsOf(snapshot);
     const sharedKey = JSON.stringify([
@@ -96,8 +101,8 @@ export class MapModelBuilder {
     return { nodes, pending: this.#tiles.get(null)!.value.map(fullTile), raft, leader, islands };
   }
 
-  /** Rebuilds the tiles of changed hosts. Only unsteady tasks and their successors go through the full model. */
-  #updateTiles(snapshot: Snapshot, shown: Snapshot): OverviewModel {
+  /** Rebuilds the tiles of changed hosts. Only unsteady tasks and their successors get full tiles. */
+  #updateTiles(snapshot: Snapshot, shown: Snapshot): void {
     for (const [name, look] of serviceStylesOf(snapshot)) this.#looks.set(name, look);
     const isFiltered = shown.tasks !== snapshot.tasks;
     const services = new Map<string | null, ServiceView>(shown.services.map((service) => [service.id, service]));
@@ -129,20 +134,15 @@ export class MapModelBuilder {
       if (machine && (containers.size > 0 || slots.some((slot) => typeof slot === 'string')))
         machines.push({ ...machine, containers: [...containers.values()] });
     }
-    // Second pass: the full model builds tiles for only the collected tasks, and these fill the gaps in the drafts.
-    const partialSnapshot = { ...snapshot, tasks: [...unsteadyTasks], network: undefined };
-    const tasks = isFiltered
-      ? partialSnapshot.tasks.filter(({ serviceId }) => services.has(serviceId))
-      : partialSnapshot.tasks;
-    const model = overviewModel(partialSnapshot, { machines, tasks }, this.#looks);
-    const modelled = new Map(model.nodes.map(({ name, tiles }) => [name, tiles]));
+    // Second pass: the collected tasks get full tiles, which fill the gaps in the drafts.
+    const tasks = [...unsteadyTasks].filter(({ serviceId }) => !isFiltered || services.has(serviceId));
+    const modelled = tilesByMachine(snapshot, { machines, tasks }, this.#looks, { isFiltered });
     for (const { name, inputs, slots } of drafts)
-      this.#tiles.set(name, { inputs, value: resolveTiles(slots, name === null ? model.pending : modelled.get(name)) });
-    return model;
+      this.#tiles.set(name, { inputs, value: resolveTiles(slots, modelled.get(name)) });
   }
 }
 
-/** A steady tile, or the ref of a task for which the full model may supply a tile. */
+/** A steady tile, or the ref of a task that may get a full tile. */
 type TileOrRef = MapTile | ObjectRef;
 
 function resolveTiles(slots: readonly TileOrRef[], modelled: readonly MapTile[] = []): MapTile[] {

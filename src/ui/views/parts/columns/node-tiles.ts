@@ -4,7 +4,14 @@ import { t } from '@lingui/core/macro';
 import { hostFacts } from '../../../../diagnosis/assessment/known.ts';
 import { stopCause } from '../../../../diagnosis/facts/actual-state.ts';
 import type { Micros } from '../../../../protocol/events.ts';
-import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import { rowWith } from '../../../../protocol/row-positions.ts';
+import {
+  type ContainerView,
+  type MachineView,
+  networkKeys,
+  type Snapshot,
+  type TaskView,
+} from '../../../../protocol/snapshot.ts';
 import { beginningOf } from '../../../../protocol/story.ts';
 import { hasSlot } from '../../../../protocol/task-slot.ts';
 import { machineNamed, nodeWithId, serviceWithId, taskWithId } from '../../../state/rows.ts';
@@ -20,6 +27,8 @@ const NEW_LABEL_DURATION: Micros = 20_000_000;
 export type ShownRows = Pick<Snapshot, 'machines' | 'tasks'>;
 
 interface Options {
+  /** A filter hides tasks. By default, that is so unless `shown` has the snapshot's own list. */
+  isFiltered?: boolean;
   /** A task that has been replaced stays for as long as its container does. */
   keepsReplaced?: boolean;
   /** Sets `isNews`. */
@@ -34,11 +43,13 @@ export function tilesByMachine(
   snapshot: Snapshot,
   shown: ShownRows,
   serviceStyles: ReadonlyMap<string, ServiceStyle>,
-  { keepsReplaced = false, marksNews = false, detailsOf, hostOf }: Options,
+  { isFiltered = shown.tasks !== snapshot.tasks, keepsReplaced = false, marksNews = false, detailsOf, hostOf }: Options,
 ): Map<string | null, Tile[]> {
-  const endpoints = new Map(snapshot.network?.endpoints.map((endpoint) => [endpoint.container, endpoint]));
+  const endpoints = snapshot.network?.endpoints ?? [];
   const networksOf = (container: string): string[] =>
-    endpoints.get(container)?.interfaces.flatMap(({ kind, network }) => (kind === 'overlay' ? [network] : [])) ?? [];
+    rowWith(endpoints, networkKeys.endpoints, container)?.interfaces.flatMap(({ kind, network }) =>
+      kind === 'overlay' ? [network] : [],
+    ) ?? [];
   const tiles = new Map<string | null, Tile[]>();
   const add = (machine: string | null, tile: Tile, task?: TaskView): void => {
     const host = machineNamed(snapshot, machine);
@@ -102,7 +113,7 @@ export function tilesByMachine(
   }
 
   // Containers that no task accounts for come last. They are left out while the tasks are filtered.
-  if (shown.tasks !== snapshot.tasks) return tiles;
+  if (isFiltered) return tiles;
   for (const machine of shown.machines) {
     for (const container of machine.containers) {
       if (!needsOwnTile(container, snapshot)) continue;
