@@ -22,6 +22,7 @@ import { grading } from './grading.ts';
 import { heap } from './heap.ts';
 import { hostileInput } from './hostile-input.ts';
 import { largeClusters, mixedClusters } from './large-clusters/large-clusters.ts';
+import { largePlaying } from './large-clusters/playing.ts';
 import { load } from './load.ts';
 import { type Measurement, reaches, report, reportRow, type Section } from './measurement.ts';
 import { opening } from './opening.ts';
@@ -78,6 +79,7 @@ const sections: readonly Section[] = [
   tabMemory,
   largeClusters,
   mixedClusters,
+  largePlaying,
   busyClusters,
   ...drawing,
   watching,

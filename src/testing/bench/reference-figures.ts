@@ -11,8 +11,9 @@ export const targets = {
   placementMilliseconds: 100,
   /** Any cost of the page, as a multiple of the latest release's. */
   releaseRatio: 1.1,
-  /** The time to the first picture, as a multiple of that at 565d00de. */
-  firstPictureRatio: 0.7,
+  /** The times to the prompt and to a linked lesson's text, as multiples of those at 80abd5eb. */
+  promptRatio: 0.7,
+  lessonLinkRatio: 0.6,
   /** For the first screen with traffic, and for five managers with messages in flight. */
   framesPerSecond: 58,
   /** Work of the page's main thread for five managers with messages in flight. */

@@ -2,7 +2,7 @@
 import type { Browser } from '@playwright/test';
 import { projectRoot, taskTime, withBuiltPage } from './browser.ts';
 import { buildEarlierPage, RELEASE } from './first-screen/earlier-page.ts';
-import { serveSlowly } from './first-screen/slow-server.ts';
+import { FAST_LINE, serveSlowly } from './first-screen/slow-server.ts';
 import { advanceRates, visit } from './large-clusters/page-rows.ts';
 import { type Measurement, median, type Section } from './measurement.ts';
 import { targets } from './reference-figures.ts';
@@ -16,7 +16,6 @@ const FIGURES = [
   ['main thread while playing', 'ms/s'],
   [`${ADVANCE_SECONDS} virtual seconds`, 'ms'],
 ] as const;
-const FAST_LINE = { bitsPerSecond: 1e9, roundTripMs: 0 };
 
 export const release: Section = {
   name: 'release',

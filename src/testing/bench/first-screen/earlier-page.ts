@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** The latest release. */
-export const RELEASE = '565d00de';
+export const RELEASE = '80abd5eb';
 
 /** Returns the folder of the built page, which is kept for later runs, or null if the history lacks the commit. */
 export function buildEarlierPage(root: string, commit: string): string | null {

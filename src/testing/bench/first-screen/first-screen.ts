@@ -51,23 +51,23 @@ async function loading(chrome: Browser, today: SlowServer, earlier: SlowServer |
     now.push(await visit(chrome, today, SLOWDOWN));
     if (earlier) before.push(await visit(chrome, earlier, SLOWDOWN));
   }
-  const compared = (what: string, moment: keyof Moments, aim?: number): Measurement[] => {
+  const compared = (what: string, moment: keyof Moments, aim: number): Measurement[] => {
     const times = (visits: Visit[]): number[] => visits.map((one) => one[moment]);
     const ratios = before.map((one, run) => now[run]![moment] / one[moment]);
     return [
       row(what, 'ms', times(now)),
       row(`  in ${RELEASE}`, 'ms', times(before)),
-      row(`  relative to ${RELEASE}`, 'times', ratios, aim === undefined ? {} : { aim }),
+      row(`  relative to ${RELEASE}`, 'times', ratios, { aim }),
     ];
   };
   const sent = now.map(({ sentBy, killed }) => sentBy(killed));
   return [
-    ...compared('first picture', 'picture', targets.firstPictureRatio),
+    ...compared('first picture', 'picture', 1),
     ...compared('Kill the leader has taken effect', 'killed', 1),
     row('  downloaded by then, compressed', 'KB', sent.map(kilobytes), {
       beside: `${largest(sent[0]!)}; ${references.bytes}`,
     }),
-    ...compared('prompt', 'prompt'),
+    ...compared('prompt', 'prompt', targets.promptRatio),
   ];
 }
 

@@ -3,6 +3,7 @@
 import { FIRST_LESSON } from '../../../course/first-lesson.ts';
 import { projectRoot, withBuiltPage } from '../browser.ts';
 import type { Measurement, Section } from '../measurement.ts';
+import { targets } from '../reference-figures.ts';
 import { buildEarlierPage, RELEASE } from './earlier-page.ts';
 import { kilobytes, LINE, row, SLOWDOWN } from './first-screen.ts';
 import { awaitText } from './lesson-page.ts';
@@ -12,8 +13,13 @@ import { coldVisit } from './visit.ts';
 const PAIRS = 5;
 
 const LINKS = [
-  { what: "a linked lesson's first text", query: `?lesson=${FIRST_LESSON}`, act: awaitText },
-  { what: 'a linked scene can be played', query: '?scene=leader-dies', act: awaitScene },
+  {
+    what: "a linked lesson's first text",
+    query: `?lesson=${FIRST_LESSON}`,
+    act: awaitText,
+    aim: targets.lessonLinkRatio,
+  },
+  { what: 'a linked scene can be played', query: '?scene=leader-dies', act: awaitScene, aim: 1 },
 ] as const;
 type Link = (typeof LINKS)[number];
 
@@ -49,7 +55,7 @@ export const links: Section = {
           rows.push(
             timesOf(link.what, now),
             timesOf(`  in ${RELEASE}`, before),
-            row(`  relative to ${RELEASE}`, 'times', ratios, { aim: 1 }),
+            row(`  relative to ${RELEASE}`, 'times', ratios, { aim: link.aim }),
           );
         }
         return rows;

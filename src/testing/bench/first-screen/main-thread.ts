@@ -64,7 +64,7 @@ function row(what: string, values: number[]): Measurement {
   return { what: `main thread, ${what}`, unit: 'ms/s', values, better: 'less' };
 }
 
-async function warmedUp(chrome: Browser, address: string, preparation?: string): Promise<Tab> {
+export async function warmedUp(chrome: Browser, address: string, preparation?: string): Promise<Tab> {
   const tab = await openTab(chrome, address);
   if (preparation) await tab.evaluate(preparation);
   await playing(tab);
@@ -72,7 +72,7 @@ async function warmedUp(chrome: Browser, address: string, preparation?: string):
 }
 
 /** Measures the page while it plays. Pauses afterwards, so that both pages cover the same span of virtual time. */
-async function playing(tab: Tab, settleMs = 300, recordingMs = RECORDING_MS): Promise<number> {
+export async function playing(tab: Tab, settleMs = 300, recordingMs = RECORDING_MS): Promise<number> {
   await tab.evaluate('swarmscope.time.play()');
   await sleep(settleMs);
   const value = await work(tab, recordingMs);

@@ -14,6 +14,8 @@ export interface Line {
   roundTripMs: number;
 }
 
+export const FAST_LINE: Line = { bitsPerSecond: 1e9, roundTripMs: 0 };
+
 /** A piece of a file that has gone out. */
 export interface Packet {
   file: string;
