@@ -24,6 +24,26 @@ test('every address shows the same loading frame, until the page replaces it', a
   await expect(page.getByText('Loading…')).toHaveCount(0);
 });
 
+test('a command that is typed before the page, the engine and the terminal have arrived runs whole', async ({
+  swarm,
+}) => {
+  const { page } = swarm;
+  const [pageCode, worker, terminal] = await Promise.all(
+    [PAGE_CODE, WORKER, TERMINAL].map((file) => swarm.holdBack(file)),
+  );
+  await openHtml(page);
+  await page.keyboard.type('echo onx');
+  await page.keyboard.press('Backspace');
+  pageCode!();
+  await expect(page.locator('[data-node]')).toHaveCount(5);
+  await page.keyboard.type('e two');
+  terminal!();
+  await expect(page.locator('.xterm')).toBeVisible();
+  await page.keyboard.type(' $((1 + 2))\n');
+  worker!();
+  await swarm.terminal('node1').expectText('one two 3');
+});
+
 test('the time bar of a phone says that the engine is loading, and keeps its layout @long', async ({ swarm }) => {
   const { page } = swarm;
   await page.setViewportSize({ width: 390, height: 844 });

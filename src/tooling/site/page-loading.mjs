@@ -107,7 +107,7 @@ export function pageLoading(translate, minify, partsOf) {
         const boot = `<script type="module" async crossorigin src="${address(/\/boot-.*\.js$/)}"></script>`;
         const body = [
           // This script waits for the styles, so that they do not share the line with the downloads that follow.
-          await script('src/ui/app/loading-notices.ts'),
+          await script('src/ui/app/loading-frame.ts'),
           await script('src/ui/app/early-downloads.ts'),
           `<script type="module" crossorigin src="${lowerLayers}"></script>`,
           ...(html.match(pageCode) ?? []),

@@ -31,8 +31,9 @@ import { addBookmark } from './bookmarks.ts';
 import { isLoadingDialog } from './dialog-typing.ts';
 import { stopFollowing } from './follow-request.ts';
 import { dropHeldText } from './held-text.ts';
+import { isUnmodified } from './key-text.ts';
 import { changeSpeed, seekTo, stepToNextEvent, togglePlaying } from './time-control.ts';
-import { isIn, isTyped, isUnmodified, listenToTyping, prepareForTyping, TEXT_FIELDS } from './typing.ts';
+import { isIn, isTyped, listenToTyping, prepareForTyping, TEXT_FIELDS } from './typing.ts';
 import { undoOrRedo } from './undo.ts';
 
 export interface KeyBinding {

@@ -18,14 +18,13 @@ import { isReplacingCluster } from '../state/worker-client.ts';
 import { dialogField, dismissDialogs, isDialogOpen } from './dialog-typing.ts';
 import { shownTerminal } from './effects.ts';
 import { type HoldOutcome, holdText, isHoldingText, mustHoldText } from './held-text.ts';
+import { beginsText, CONTINUING_KEYS, isUnmodified, waitingTextOf } from './key-text.ts';
 
 export const TEXT_FIELDS =
   'input:not([type=range], [type=checkbox], [type=radio]), textarea, select, [contenteditable="true"]';
 const KEY_CONSUMERS = `:is(${TEXT_FIELDS}):not(dialog [readonly]), [data-editor]`;
 /** Buttons that change the cluster. A click leaves the focus on them, and a key must not press them again. */
 const CHANGING_BUTTONS = '[data-control="faults"], [data-control="scale"]';
-/** These keys continue a command, but do not begin one. */
-const CONTINUING_KEYS: Readonly<Record<string, string>> = { ' ': ' ', Enter: '\r', Backspace: '\x7f' };
 const EDITING_KEYS: Readonly<Record<string, string>> = {
   ArrowUp: '\x1b[A',
   ArrowDown: '\x1b[B',
@@ -45,13 +44,6 @@ let isFocusMovingToTerminal = false;
 /** True while a click has left the focus on one of `CHANGING_BUTTONS`. */
 let isOnChangingButton = false;
 
-/**
- * Returns true if no modifier is held, or only AltGr, which Windows reports as Ctrl+Alt. Firefox on a Mac reports
- * Option as AltGr too, but without Ctrl, and there it is the Alt of the shortcuts.
- */
-export const isUnmodified = (event: KeyboardEvent): boolean =>
-  (event.ctrlKey && event.getModifierState('AltGraph')) || !(event.ctrlKey || event.metaKey || event.altKey);
-
 /** Returns true if the event comes from within a matching element, also in the window of the speaker notes. */
 export const isIn = ({ target }: Event, selector: string): boolean =>
   Boolean((target as Partial<Element> | null)?.closest?.(selector));
@@ -60,6 +52,7 @@ export const isIn = ({ target }: Event, selector: string): boolean =>
 export function listenToTyping(signal: AbortSignal): void {
   const on = <Type extends keyof WindowEventMap>(type: Type, listener: (event: WindowEventMap[Type]) => void): void =>
     addEventListener(type, listener, { capture: true, signal });
+  takeEarlyText();
   on('pointerdown', (event) => {
     isFocusMovingToTerminal = false;
     isOnChangingButton = isIn(event, CHANGING_BUTTONS);
@@ -86,6 +79,13 @@ export function listenToTyping(signal: AbortSignal): void {
   });
 }
 
+/** Takes what was typed into the loading frame (`app/loading-frame.ts`). */
+function takeEarlyText(): void {
+  const { dataset } = document.documentElement;
+  if (dataset.typed && isTyped(dataset.typed[0]!)) holdText(dataset.typed, deliverHeld);
+  delete dataset.typed;
+}
+
 /** In a talk, B, S and T are its own keys, and so are digits and punctuation. */
 const BEGINS_COMMAND_IN_TALK = /^[ac-ru-z]$/;
 
@@ -106,11 +106,8 @@ export function prepareForTyping(): void {
 
 /** Buffers the key if its terminal or dialog is still loading. Returns true if it did. */
 function holdKey(event: KeyboardEvent): boolean {
-  if (!mustHoldText() || !isUnmodified(event)) return false;
-  const { key } = event;
-  if (isIn(event, KEY_CONSUMERS) && !isIn(event, '.xterm, dialog')) return false;
-  if (!beginsText(key) && !isHoldingText()) return false;
-  const text = beginsText(key) ? key : CONTINUING_KEYS[key];
+  if (!mustHoldText() || (isIn(event, KEY_CONSUMERS) && !isIn(event, '.xterm, dialog'))) return false;
+  const text = waitingTextOf(event, isHoldingText());
   if (text === undefined) return false;
   event.preventDefault();
   holdText(text, deliverHeld);
@@ -204,8 +201,6 @@ function sendOrHold(text: string): void {
   if (useActivity.getState().hidesCluster || isHeldForSetup()) holdText(text, deliverHeld);
   else sendTyped(shownTerminal(), text);
 }
-
-const beginsText = (key: string): boolean => key.length === 1 && key !== ' ';
 
 /** Returns what the key sends to the terminal, or undefined if the key stays with the page. */
 function textOf(key: string): string | undefined {

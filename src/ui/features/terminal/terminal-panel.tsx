@@ -9,7 +9,7 @@ import { ErrorBoundary } from '../../components/error-boundary.tsx';
 import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
 import { WIDE } from '../../state/breakpoints.ts';
-import { engineRuns } from '../../state/cluster-shown.ts';
+import { clusterShown, engineRuns } from '../../state/cluster-shown.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { showTerminal, useDock } from '../../state/dock.ts';
 import { firstPaint } from '../../state/first-paint.ts';
@@ -28,7 +28,8 @@ const BrowserWindow = lazyWithRetry(importBrowserWindow);
 const PreviewOfLine = lazyAfter(engineRuns, async () => ({
   default: (await import('./preview-of-line.tsx')).PreviewOfLine,
 }));
-const TerminalBody = lazyAfter(engineRuns, loadTerminal);
+// The terminal gets ready while the worker forms the cluster.
+const TerminalBody = lazyAfter(clusterShown, loadTerminal);
 
 /** Loads the terminal's code. */
 export async function loadTerminal(): Promise<typeof import('./terminal-body.tsx')> {
@@ -129,8 +130,10 @@ export function TerminalContent(props: { host: string | null; editor: ReactNode;
         data-theme="dark"
         className={`absolute inset-y-0 left-0 flex flex-col text-t1 ${isBeside ? 'w-1/2' : 'w-full'} ${isCovered ? 'invisible' : ''}`}
       >
-        {isEngineLoading && <p className="px-4 font-mono text-small text-t2">{t`Loading the simulator`}</p>}
         <div className="relative min-h-0 flex-1">{host && <TerminalBody host={host} />}</div>
+        {isEngineLoading && (
+          <p className="pointer-events-none absolute bg-terminal px-4 font-mono text-small text-t2">{t`Loading the simulator`}</p>
+        )}
         {host && <WaitNotice host={host} />}
         <PreviewOfLine host={host} />
         {host && <EditorNotice host={host} />}
