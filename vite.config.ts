@@ -10,6 +10,7 @@ import { contentSecurityPolicy } from './src/tooling/plugins/content-security-po
 import { inlineAssets } from './src/tooling/plugins/inline-assets.ts';
 import { inlinePassages } from './src/tooling/plugins/inline-passages.ts';
 import { inlineWorker } from './src/tooling/plugins/inline-worker.ts';
+import { lessonFiles } from './src/tooling/plugins/lesson-files.ts';
 import { noticesFile } from './src/tooling/plugins/notices-file.ts';
 import { offline } from './src/tooling/plugins/offline.ts';
 import { onDemand } from './src/tooling/plugins/on-demand.ts';
@@ -22,11 +23,9 @@ import { firstSnapshot, pageLoading } from './src/tooling/site/page-loading.mjs'
 
 /** `SWARMSCOPE_LANGUAGE=de`: the page in German, in a folder of its own below the English one. */
 const language = translations.find((name) => name === process.env.SWARMSCOPE_LANGUAGE);
+const messages = (): Plugin => (language ? inLanguage(language, import.meta.dirname) : englishMacros);
 /** The plugins that every bundle of the sources needs. */
-const sourcePlugins = (): Plugin[] => [
-  language ? inLanguage(language, import.meta.dirname) : englishMacros,
-  ...binaries,
-];
+const sourcePlugins = (): Plugin[] => [messages(), ...binaries];
 
 /** Makes one chunk each of the engine and the shell. A worker cannot preload, so it would find their parts only one after the other. */
 const workerChunks = [
@@ -76,6 +75,7 @@ const folder = {
   plugins: [
     ...sourcePlugins(),
     firstSnapshot(sourcePlugins),
+    lessonFiles(language ?? 'en', messages),
     ariaLocales,
     react(),
     tailwindcss(),

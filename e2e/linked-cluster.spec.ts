@@ -145,12 +145,26 @@ test('an unknown lesson leaves the scenario that the address names @long', async
   expect((await swarm.snapshot()).services.length).toBeGreaterThan(1);
 });
 
-test('the default cluster is shown if the code of a lesson does not arrive @long', async ({ swarm, page }) => {
-  await page.route(LESSON_CODE, (route) => route.abort());
-  await swarm.openRunning('./?lesson=init-and-join');
-  await expect(page.getByText('A part of the page could not be loaded.')).toBeVisible();
-  await expect(swarm.card('node5')).toBeVisible();
-  swarm.errors.splice(0);
+for (const [part, file] of [
+  ['code', LESSON_CODE],
+  ['text', /\/init-and-join-[^/]*\.js$/],
+] as const)
+  test(`the default cluster is shown if the ${part} of a lesson does not arrive @long`, async ({ swarm, page }) => {
+    await page.route(file, (route) => route.abort());
+    await swarm.openRunning('./?lesson=init-and-join');
+    await expect(page.getByText('A part of the page could not be loaded.')).toBeVisible();
+    await expect(swarm.card('node5')).toBeVisible();
+    swarm.errors.splice(0);
+  });
+
+test("a lesson's link downloads no other lesson", async ({ swarm, page }) => {
+  const scripts: Promise<string>[] = [];
+  page.on('response', (response) => response.url().endsWith('.js') && scripts.push(response.text()));
+  const countWith = async (text: string) => (await Promise.all(scripts)).filter((code) => code.includes(text)).length;
+  await swarm.open('./?lesson=routing-mesh');
+  await expect(page.getByText('Clients are outside the swarm.')).toBeVisible();
+  expect(await countWith('Clients are outside the swarm.')).toBe(1);
+  expect(await countWith('works on one machine')).toBe(0);
 });
 
 test('free play and a scene download none of the course @long', async ({ swarm, page }) => {

@@ -22,15 +22,17 @@ export const termsOfStep = (step: Step): string[] =>
     .flat()
     .flatMap((inline) => (inline.kind === 'term' ? inline.term : []));
 
-/** The earlier lessons are searched as text, because parsing them would delay the one that opens. */
-const termsOfFile = (markdown: string): string[] => [...markdown.matchAll(/\]\(#([\w-]+)\)/g)].map(([, id]) => id!);
+/** Searches a lesson as text, which finds the terms of all its attempts. */
+export const termsOfFile = (markdown: string): string[] =>
+  [...markdown.matchAll(/\]\(#([\w-]+)\)/g)].map(([, id]) => id!);
 
-/** `files` has the course's Markdown by id. Returns null for a lesson that is not the course's own. */
-export function termsInLesson(lesson: Lesson, index: number, files: ReadonlyMap<string, string>): string[] | null {
+/** `termsOf` gives the terms of a course's lesson by its id. Returns null for a lesson that is not the course's own. */
+export function termsInLesson(
+  lesson: Lesson,
+  index: number,
+  termsOf: (id: string) => readonly string[],
+): string[] | null {
   const earlier = lesson.source === undefined ? lessonsBefore(lesson.id) : null;
   if (!earlier) return null;
-  return [
-    ...earlier.flatMap((id) => termsOfFile(files.get(id)!)),
-    ...lesson.steps.slice(0, index + 1).flatMap(termsOfStep),
-  ];
+  return [...earlier.flatMap((id) => termsOf(id)), ...lesson.steps.slice(0, index + 1).flatMap(termsOfStep)];
 }

@@ -51,19 +51,22 @@ const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
 export const CLICK_VERBS: string = '[Cc]lick|[Pp]ress|[Tt]ap|[Hh]it|[Kk]lick|[Dd]rück|[Tt]ippe';
 const USE_VERBS = `${CLICK_VERBS}|[Cc]hoose|[Ss]elect|[Oo]pen|[Uu]s(e|ing)|[Uu]n[dt]er|[Ww]ähle|[Öö]ffne|([Bb]en|[Nn])utze|Menü`;
 
+/** A class of all letters would take longer to compile than a lesson takes to open. */
+const LETTER = '[A-Za-zÀ-ÖØ-öø-ÿ]';
+
 /** Returns patterns for a part's labels used as controls. Many are also everyday words, as in "Add a label". */
 function mentionsOf(part: PagePart): RegExp[] {
   const labels = Object.entries({ ...CONTROL_LABELS[part], ...FORMER_LABELS[part] }).flat();
   if (labels.length === 0) return [];
   // Any label as a whole word, up to its first `?`, `…` or `:`.
-  const label = `(?<!\\p{L})(${labels.map((one) => one.replace(/[?…:].*/, '')).join('|')})(?!\\p{L})`;
+  const label = `(?<!${LETTER})(${labels.map((one) => one.replace(/[?…:].*/, '')).join('|')})(?!${LETTER})`;
   return [
     // In bold or quotes: **Share**, "Share".
-    new RegExp(`(\\*\\*|["'“„‘»])(\\+ )?${label}`, 'u'),
+    new RegExp(`(\\*\\*|["'“„‘»])(\\+ )?${label}`),
     // Soon after a verb in the same sentence: open the menu and then Share.
-    new RegExp(`(?<!\\p{L})(${USE_VERBS})(e|en|ing)?[ :][^.!?\\n]{0,60}${label}`, 'u'),
+    new RegExp(`(?<!${LETTER})(${USE_VERBS})(e|en|ing)?[ :][^.!?\\n]{0,60}${label}`),
     // Also in lower case, if it is clearly a control: click on share, the share button, share > link.
-    new RegExp(`(${CLICK_VERBS})e? (on |auf )?${label}|${label}[ -](button|menu|menü|knopf|schaltfläche|[>→›])`, 'iu'),
+    new RegExp(`(${CLICK_VERBS})e? (on |auf )?${label}|${label}[ -](button|menu|menü|knopf|schaltfläche|[>→›])`, 'i'),
   ];
 }
 

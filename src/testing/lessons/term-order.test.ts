@@ -5,7 +5,7 @@ import type { Step } from '../../course/format/lesson.ts';
 import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';
 import { glossary, TERM_IDS, type TermId } from '../../course/glossary/glossary.ts';
 import { isEssential } from '../../course/outline.ts';
-import { stepTexts, termsInLesson, termsOfStep } from '../../course/steps/introductions.ts';
+import { stepTexts, termsInLesson, termsOfFile, termsOfStep } from '../../course/steps/introductions.ts';
 import { stepsOfStop, termsInTalk } from '../../course/talks/talk-terms.ts';
 import { LABEL_TERMS } from '../../diagnosis/words/introduced-terms.ts';
 import { shippedTalks } from '../talks/shipped.ts';
@@ -76,6 +76,7 @@ test('a term is early in prose before its link, but not in code', () => {
 
 describe('the terms that labels may use', () => {
   const files = courseFiles('en');
+  const termsOf = (id) => termsOfFile(files.get(id));
   const lessonWith = (id: string) => lessons.find((lesson) => lesson.id === id)!;
 
   test('are each introduced by some lesson', () => {
@@ -86,21 +87,21 @@ describe('the terms that labels may use', () => {
   test('grow with the steps of a lesson', () => {
     const lesson = lessonWith('self-healing');
     const at = lesson.steps.findIndex((step) => termsOfStep(step).includes('exit-code'));
-    expect([at - 1, at].map((index) => termsInLesson(lesson, index, files)!.includes('exit-code'))).toEqual([
+    expect([at - 1, at].map((index) => termsInLesson(lesson, index, termsOf)!.includes('exit-code'))).toEqual([
       false,
       true,
     ]);
   });
 
   test('come from Essentials and the own track, but not from another', () => {
-    expect(termsInLesson(lessonWith('ten-minutes'), 0, files)).not.toContain('quorum');
-    expect(termsInLesson(lessonWith('reverse-proxy'), 0, files)).toEqual(expect.arrayContaining(['quorum', 'vxlan']));
-    expect(termsInLesson(lessonWith('jobs'), 0, files)).not.toContain('vxlan');
+    expect(termsInLesson(lessonWith('ten-minutes'), 0, termsOf)).not.toContain('quorum');
+    expect(termsInLesson(lessonWith('reverse-proxy'), 0, termsOf)).toEqual(expect.arrayContaining(['quorum', 'vxlan']));
+    expect(termsInLesson(lessonWith('jobs'), 0, termsOf)).not.toContain('vxlan');
   });
 
   test("are not limited in a teacher's own lesson", () => {
-    expect(termsInLesson({ ...lessonWith('ten-minutes'), id: 'own' }, 0, files)).toBeNull();
-    expect(termsInLesson({ ...lessonWith('ten-minutes'), source: '' }, 0, files)).toBeNull();
+    expect(termsInLesson({ ...lessonWith('ten-minutes'), id: 'own' }, 0, termsOf)).toBeNull();
+    expect(termsInLesson({ ...lessonWith('ten-minutes'), source: '' }, 0, termsOf)).toBeNull();
   });
 
   test('carry over from one stop of a talk to the next', () => {

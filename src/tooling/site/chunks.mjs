@@ -55,6 +55,9 @@ export const initialChunks = [
 ];
 
 export const LESSON = ['src/ui/player/play/lesson-activity.ts', 'src/ui/app/lesson-column.tsx'];
+/** Followed by its id, this names the module of a course's lesson. */
+export const LESSON_MODULE = 'course:lessons/';
+const TERMINAL = ['src/ui/features/terminal/terminal-body.tsx', 'src/ui/features/terminal/xterm-view.ts'];
 export const TALK = ['src/ui/features/presenting/presenter.tsx', 'src/ui/features/presenting/scene-band.tsx'];
 const SHEET = ['src/ui/player/sheet/sheet-activity.ts', 'src/ui/app/sheet-column.tsx'];
 /** Every visit loads these right after its first paint. */
@@ -89,7 +92,9 @@ const inBoth = (some, others) => [...some].filter((id) => others.has(id));
 
 /** A module goes into the first chunk that names it, so that free play, talks and lab sheets load none of the course. */
 export const activityChunks = [
-  group('basics', (graph) => inBoth(importsOf(graph, ...LESSON, ...TALK), importsOf(graph, ...AFTER_PAINT, OVERLAYS))),
+  group('basics', (graph) =>
+    inBoth(importsOf(graph, ...LESSON, ...TALK), importsOf(graph, ...AFTER_PAINT, OVERLAYS, ...TERMINAL)),
+  ),
   chunkOf('after-paint', ...AFTER_PAINT),
   group('common', (graph) => inBoth(importsOf(graph, ...LESSON, ...TALK), freePlay(graph))),
   group('player', (graph) => inBoth(importsOf(graph, ...LESSON), importsOf(graph, ...TALK))),

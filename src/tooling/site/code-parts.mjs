@@ -1,5 +1,5 @@
 // Finds the built files of the parts that `ui/app/early-downloads.ts` downloads ahead of their use.
-import { LESSON, PAGE, TALK } from './chunks.mjs';
+import { LESSON, LESSON_MODULE, PAGE, TALK } from './chunks.mjs';
 
 /** @typedef {import('rolldown').OutputBundle} Bundle */
 /** @typedef {Record<string, string[]>} Parts */
@@ -39,8 +39,21 @@ function locate(bundle, parts) {
 }
 
 /**
+ * Returns the file of each lesson, by id.
+ * @type {(bundle: Bundle) => Record<string, string>}
+ */
+const lessonsIn = (bundle) =>
+  Object.fromEntries(
+    Object.values(bundle).flatMap((file) =>
+      file.type === 'chunk' && file.facadeModuleId?.startsWith(LESSON_MODULE)
+        ? [[file.facadeModuleId.slice(LESSON_MODULE.length), `./${file.fileName}`]]
+        : [],
+    ),
+  );
+
+/**
  * The worker is bundled separately, and `collect` is a plugin for that build. `of` takes the page's bundle.
- * @returns {{ collect: import('vite').Plugin, of(bundle: Bundle): Parts }}
+ * @returns {{ collect: import('vite').Plugin, of(bundle: Bundle): object }}
  */
 export function createCodeParts() {
   /** @type {Parts} */
@@ -52,6 +65,6 @@ export function createCodeParts() {
         ofWorker = locate(bundle, WORKER_PARTS);
       },
     },
-    of: (bundle) => ({ ...locate(bundle, PAGE_PARTS), ...ofWorker }),
+    of: (bundle) => ({ ...locate(bundle, PAGE_PARTS), ...ofWorker, lessons: lessonsIn(bundle) }),
   };
 }

@@ -6,9 +6,11 @@
 import { activityInUrl } from '../state/activity/address.ts';
 
 /** The files of each part, from `tooling/site/code-parts.mjs`. */
-declare const CODE_PARTS: Record<'page' | 'lesson' | 'talk' | 'engine' | 'programs' | 'commands', string[]>;
+declare const CODE_PARTS: Record<'page' | 'lesson' | 'talk' | 'engine' | 'programs' | 'commands', string[]> & {
+  lessons: Record<string, string>;
+};
 
-const { page, lesson, talk, engine, programs, commands } = CODE_PARTS;
+const { page, lesson, lessons, talk, engine, programs, commands } = CODE_PARTS;
 
 /** Also resolves after a failure, which the import of that file reports. */
 function download(rel: 'modulepreload' | 'prefetch', files: string[]): Promise<unknown> {
@@ -20,13 +22,14 @@ function download(rel: 'modulepreload' | 'prefetch', files: string[]): Promise<u
 }
 
 async function downloadInStages(): Promise<void> {
-  const { kind } = activityInUrl(location.search, location.hash);
-  const activity = kind === 'lesson' ? lesson : kind === 'talk' ? talk : null;
-  await download('modulepreload', page);
-  const activityCode = download('modulepreload', activity ?? []);
-  // A lesson can be read without the engine.
-  if (kind === 'lesson') await activityCode;
-  const first = [...engine, ...(activity ? programs : [])];
+  const activity = activityInUrl(location.search, location.hash);
+  const isLesson = activity.kind === 'lesson';
+  const isTalk = activity.kind === 'talk';
+  const text = isLesson && Object.hasOwn(lessons, activity.lesson) ? [lessons[activity.lesson]!] : [];
+  // A lesson can be read without the engine, and the page shows nothing else before it.
+  await download('modulepreload', isLesson ? [...page, ...lesson, ...text] : page);
+  if (isTalk) void download('modulepreload', talk);
+  const first = [...engine, ...(isLesson || isTalk ? programs : [])];
   await download('prefetch', first);
   await download(
     'prefetch',

@@ -11,6 +11,7 @@ import {
   switchStudent,
   useHomework,
 } from '../../../ui/player/homework/homework-store.ts';
+import '../../../ui/player/store/whole-course.ts';
 
 vi.mock('../../../ui/state/persistent-storage.ts');
 

@@ -35,7 +35,11 @@ export const runRecord: ActivityRunner = async ({ activity }, view, signal) => {
     case 'lesson':
     case 'homework': {
       expandPanel('lesson');
-      const code = await loadActivityCode(signal, () => import('../../player/play/lesson-activity.ts'));
+      const code = await loadActivityCode(signal, async () => {
+        const player = await import('../../player/play/lesson-activity.ts');
+        await player.loadLessonsFor(activity, view);
+        return player;
+      });
       return code?.runLesson(activity, view, signal);
     }
     case 'sheet': {

@@ -15,7 +15,7 @@ import { useHomework } from '../../player/homework/homework-store.ts';
 import { hasStudent, linkedLessonOf } from '../../player/homework/practice.ts';
 import { openLesson } from '../../player/play/open-lesson.ts';
 import { SavedFileReport } from '../../player/playtest/saved-file-report.tsx';
-import { lessonSources, summaries } from '../../player/store/course.ts';
+import { summaries } from '../../player/store/course.ts';
 import { downloadLesson } from '../../player/store/download-lesson.ts';
 import {
   deleteUserLesson,
@@ -24,6 +24,7 @@ import {
   saveUserLesson,
   useUserLessons,
 } from '../../player/store/user-lessons.ts';
+import { courseSource } from '../../player/store/whole-course.ts';
 import { editMarkdown, editUserLesson } from './edited-lesson.ts';
 
 type LessonAction = (lesson: Lesson) => void;
@@ -139,7 +140,7 @@ function CopyForm(): JSX.Element {
   const [original, setOriginal] = useState(summaries[0]!.id);
   return (
     <Form
-      onSubmit={() => editMarkdown(withNewFileId(lessonSources.get(original)!))}
+      onSubmit={() => editMarkdown(withNewFileId(courseSource(original)!))}
       className="flex flex-wrap items-center gap-2"
     >
       <Select

@@ -21,6 +21,7 @@ import { type HandInResult, handIn } from './hand-in.ts';
 import { ItemList } from './item-list.tsx';
 import { useVisit } from './scorm/platform-visit.ts';
 import { StudentForm } from './student-form.tsx';
+import '../../player/store/whole-course.ts';
 
 export default function HomeworkDialog(): JSX.Element | null {
   const homework = useHomework((state) => homeworkOf(state, state.shown));

@@ -13,6 +13,7 @@ import { hasStudent, linkedLessonOf } from '../../player/homework/practice.ts';
 import { deleteFilesOf } from '../../player/store/stored-files.ts';
 import { useUserLessons } from '../../player/store/user-lessons.ts';
 import { deleteClustersOf } from '../../state/cluster-owner.ts';
+import '../../player/store/whole-course.ts';
 
 export function HomeworkSection(): JSX.Element | null {
   const userLessons = useUserLessons((state) => state.lessons);

@@ -8,6 +8,7 @@ import { readProgress } from '../../player/store/progress.ts';
 import { markdownDraft, useUserLessons } from '../../player/store/user-lessons.ts';
 import { mergeProgress, readProgressFile, writeProgressFile } from './course-map/progress-file.ts';
 import { questionsToReview } from './review/missed-questions.ts';
+import '../../player/store/whole-course.ts';
 
 const question = (title: string, answers = '{ say: A, right: true, feedback: F }, { say: B, feedback: F }'): string =>
   `## ${title}\n\`\`\`predict\nquestion: Q\nanswers: [${answers}]\n\`\`\`\n`;

@@ -6,6 +6,7 @@ import { homeworkProgress, readableItems } from '../../player/homework/homework-
 import { receiveAssignment, useHomework } from '../../player/homework/homework-store.ts';
 import { savedWork } from '../../player/store/results.ts';
 import { readProgressFile } from './course-map/progress-file.ts';
+import '../../player/store/whole-course.ts';
 
 const sample = (name: string): Buffer => readFileSync(`src/testing/testdata/saved-results/${name}`);
 const assignment = readAssignment(String(sample('assignment.md')), () => undefined);

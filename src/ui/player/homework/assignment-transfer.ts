@@ -11,11 +11,11 @@ import { fetchLinked } from '../../actions/fetch-text.ts';
 import { downloadText } from '../../components/download.ts';
 import { type LinkedAssignment, urlWithAssignment } from '../../state/requested-session.ts';
 import { lessonOfSavedPage } from '../../state/saved-page.ts';
-import { lessonSources } from '../store/course.ts';
+import { courseSource } from '../store/whole-course.ts';
 import { withAbsoluteImages } from './absolute-images.ts';
 import { forSharing } from './own-assignments.ts';
 
-export const parseAssignment = (text: string): Assignment => readAssignment(text, (id) => lessonSources.get(id));
+export const parseAssignment = (text: string): Assignment => readAssignment(text, courseSource);
 
 export async function assignmentLink(assignment: Assignment, page: string): Promise<string> {
   return urlWithAssignment(await compress(writeAssignment(forSharing(assignment))), page);

@@ -13,7 +13,7 @@ import { markingSchemeOf } from '../../../course/grading/roster.ts';
 import { isSameLayout, layoutOf, OUTDATED } from '../../../course/grading/work.ts';
 import { INCIDENT_STEPS, isIncident, withoutPointRules } from '../../../course/incidents/incident.ts';
 import { cached } from '../../../lib/cached.ts';
-import { lessonSources } from '../store/course.ts';
+import { courseSource } from '../store/course.ts';
 import type { ItemVersion, StudentWork } from './homework-storage.ts';
 import type { Homework } from './homework-store.ts';
 
@@ -26,7 +26,7 @@ export function itemsOf(assignment: Assignment): readonly GradedItem[] | BadLess
 
 function readItems(assignment: Assignment): readonly GradedItem[] | BadLesson {
   try {
-    const { items } = markingSchemeOf(assignment, (id) => lessonSources.get(id));
+    const { items } = markingSchemeOf(assignment, courseSource);
     return items.map((item) => (isIncident(item.lesson) ? { ...item, lesson: withoutPointRules(item.lesson) } : item));
   } catch (error) {
     if (error instanceof BadLesson) return error;

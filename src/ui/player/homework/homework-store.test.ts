@@ -14,6 +14,7 @@ import {
   switchStudent,
   useHomework,
 } from './homework-store.ts';
+import '../store/whole-course.ts';
 
 vi.mock('../../state/persistent-storage.ts');
 

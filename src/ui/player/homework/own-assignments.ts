@@ -15,7 +15,7 @@ import {
 } from '../../../course/grading/earlier-versions.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 import { onSettingFromOtherTab, readSetting, writeSetting } from '../../state/settings.ts';
-import { lessonSources } from '../store/course.ts';
+import { courseSource } from '../store/whole-course.ts';
 
 interface OwnAssignments {
   assignments: Assignment[];
@@ -135,6 +135,6 @@ export const deletePermanently = (id: string): void => writeEntry(id, undefined)
 
 /** Returns the assignment without its earlier versions, and the unchanged course lessons, which a student's page has. */
 export function forSharing(assignment: Assignment): Assignment {
-  const items = assignment.items.map((item) => (item.source === lessonSources.get(item.id) ? { id: item.id } : item));
+  const items = assignment.items.map((item) => (item.source === courseSource(item.id) ? { id: item.id } : item));
   return { ...withoutEarlierVersions(assignment), items };
 }

@@ -12,12 +12,22 @@ import { ensureCluster } from '../../state/first-cluster.ts';
 import { homeworkProgress } from '../homework/homework-items.ts';
 import { homeworkOf, useHomework } from '../homework/homework-store.ts';
 import { showHomework } from '../homework/open-assignment.ts';
+import { loadLessons } from '../store/course.ts';
 import { lessonToResume, lessonWithId } from '../store/lesson-lookup.ts';
 import { isUserLesson, useUserLessons } from '../store/user-lessons.ts';
 import { itemToResume, openHomeworkItem } from './homework-item.ts';
 import { resumeIncident } from './incident-state.ts';
 import { beginLesson, resumeLesson } from './lesson-controller.ts';
 import { resumeOrBeginLesson } from './open-lesson.ts';
+
+/** Loads the lessons that `runLesson` may read. */
+export async function loadLessonsFor(
+  activity: ActivityOf<'lesson' | 'homework'>,
+  view: SavedView | null,
+): Promise<void> {
+  if (activity.kind === 'homework' || view?.assigned) await import('../store/whole-course.ts');
+  else await loadLessons([activity.lesson, view?.lesson].filter((id) => typeof id === 'string'));
+}
 
 /** `view` is the page state that was autosaved with the shown cluster. If it is null, the lesson builds a cluster. */
 export async function runLesson(

@@ -4,13 +4,16 @@ import { completingStep, type Lesson } from '../../../course/format/lesson.ts';
 import { firstUnfinishedStep } from '../../../course/grading/score.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { isPuzzle } from '../../../course/outline.ts';
+import { reportMissingPart } from '../../components/lazy.tsx';
 import { unlessAborted } from '../../state/abortable.ts';
+import { useActivity } from '../../state/activity/activity.ts';
 import { findSavedWork } from '../../state/activity/find-saved-work.ts';
 import { duringActivity, resumeWork } from '../../state/activity/switching.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { expandPanel } from '../../state/dock.ts';
 import { setEditingLesson } from '../../state/guide.ts';
 import { listAutosaves } from '../../state/stored-work.ts';
+import { hasLessons, loadLessons } from '../store/course.ts';
 import { lessonStatusOf, stepToContinue } from '../store/course-progress.ts';
 import { lessonWithId } from '../store/lesson-lookup.ts';
 import { isGraded, saveProgress, useLesson } from '../store/lesson-store.ts';
@@ -25,6 +28,11 @@ export function openLesson(id: string): void {
 
 /** Opens a lesson where it was left. One that is finished begins afresh. */
 export async function continueLesson(id: string): Promise<void> {
+  if (!hasLessons([id])) {
+    const { signal } = useActivity.getState();
+    await loadLessons([id]).catch(reportMissingPart);
+    if (signal.aborted || !hasLessons([id])) return;
+  }
   const lesson = lessonWithId(id);
   if (lesson) await resumeOrBeginLesson(lesson, { repeats: true });
 }

@@ -21,7 +21,7 @@ import { limitTerms } from '../../state/pending-terms.ts';
 import { useSettings } from '../../state/settings.ts';
 import { dismissRecaps, useStories } from '../../state/stories.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
-import { lessonSources } from '../store/course.ts';
+import { digests } from '../store/course-files.ts';
 import { type LessonState, stepOf, useLesson, visitOf } from '../store/lesson-store.ts';
 import { stepEndOf } from './step-review.ts';
 import { viewOf } from './step-settings.ts';
@@ -79,7 +79,7 @@ function hideParts(): void {
   const hidden = partsToHide();
   const step = stepOf(state);
   hidePageParts(hidden);
-  limitTerms(state.lesson && termsInLesson(state.lesson, state.stepIndex, lessonSources));
+  limitTerms(state.lesson && termsInLesson(state.lesson, state.stepIndex, (id) => digests.get(id)!.terms));
   // The caption tells only what has happened since the step began, unless nothing is hidden or the step names it.
   const isCaptionUnrestricted = !step || hidden.length === 0 || namedParts(step, []).includes('caption');
   noteStepBegan(isCaptionUnrestricted ? null : (visitOf(state, state.reached).start?.now ?? 0));

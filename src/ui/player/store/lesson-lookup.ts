@@ -12,7 +12,8 @@ import { draftProblem, normalizeLesson, useUserLessons } from './user-lessons.ts
 
 /**
  * Returns the lesson, or undefined if it is unknown or an unfinished draft. The id of a lesson that was merged into
- * another gives that one. `attempt` defaults to the one that the learner has not finished yet.
+ * another gives that one. `attempt` defaults to the one that the learner has not finished yet. A lesson of the course
+ * must have been loaded.
  */
 export function lessonWithId(
   id: string,

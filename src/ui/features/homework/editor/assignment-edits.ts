@@ -10,8 +10,8 @@ import { claimedGrade } from '../../../../course/grading/grade.ts';
 import { isSameLayout, layoutOf, withoutRightAnswers } from '../../../../course/grading/work.ts';
 import { incidentWithId } from '../../../../course/incidents/incident.ts';
 import { slugOf } from '../../../../lib/slug.ts';
-import { lessonSources } from '../../../player/store/course.ts';
 import { draftProblem, normalizeLesson } from '../../../player/store/user-lessons.ts';
+import { courseSource } from '../../../player/store/whole-course.ts';
 
 const RANDOM_LETTERS = 6;
 
@@ -38,7 +38,7 @@ export function currentItem(id: string, userLessons: readonly Lesson[]): Assignm
   // Normalises line ends as an assignment's file does, so that an item is still equal after a save and a load.
   const source = userLesson
     ? lessonFileOf(normalizeLesson(userLesson)).text.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n')
-    : lessonSources.get(id);
+    : courseSource(id);
   return source === undefined ? undefined : { id, source };
 }
 
@@ -79,7 +79,7 @@ export function pointsFor(item: AssignmentItem, { predictions }: Pick<Assignment
 
 function parseItem(item: AssignmentItem): ParsedItem {
   try {
-    const lesson = lessonOfItem(item, (id) => lessonSources.get(id));
+    const lesson = lessonOfItem(item, courseSource);
     return { title: lesson.title, lesson };
   } catch (error) {
     if (!(error instanceof BadLesson)) throw error;

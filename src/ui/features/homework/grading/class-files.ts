@@ -15,8 +15,8 @@ import { MERGED_LESSONS } from '../../../../course/outline.ts';
 import { bytesOf } from '../../../../lib/blob-bytes.ts';
 import type { ChosenFile } from '../../../components/chosen-files.ts';
 import { useOwnAssignments } from '../../../player/homework/own-assignments.ts';
-import { lessonSources } from '../../../player/store/course.ts';
 import { draftProblem, isWrittenHere, normalizeLesson, useUserLessons } from '../../../player/store/user-lessons.ts';
+import { courseSource } from '../../../player/store/whole-course.ts';
 import {
   type AssignmentCopy,
   addClassFiles,
@@ -32,7 +32,7 @@ import {
 
 const get = useClassResults.getState;
 
-const courseSource: CourseSource = (id) => lessonSources.get(MERGED_LESSONS.get(id) ?? id);
+const currentSource: CourseSource = (id) => courseSource(MERGED_LESSONS.get(id) ?? id);
 
 /** Only a result has `text`, and only a rejected file has `reason`. */
 type ClassifiedFile = ResultFile | AssignmentCopy | RejectedFile;
@@ -74,7 +74,7 @@ export function gradeAgainst(copy: AssignmentCopy): void {
   const current = get().copy;
   if (current && isSameCopy(current, copy)) return;
   try {
-    adoptCopy(copy, markingSchemeOf(copy.assignment, courseSource));
+    adoptCopy(copy, markingSchemeOf(copy.assignment, currentSource));
   } catch (error) {
     if (!(error instanceof BadLesson)) throw error;
     rejectCopy(error.message);
@@ -104,7 +104,7 @@ export function storedCopies(): AssignmentCopy[] {
   const lessons = useUserLessons
     .getState()
     .lessons.filter((lesson) => isWrittenHere(lesson) && draftProblem(lesson) === null)
-    .map((lesson) => readAssignment(lessonFileOf(normalizeLesson(lesson)).text, courseSource));
+    .map((lesson) => readAssignment(lessonFileOf(normalizeLesson(lesson)).text, currentSource));
   return [...useOwnAssignments.getState().assignments, ...lessons].map((assignment) => ({ assignment, file: null }));
 }
 
@@ -136,7 +136,7 @@ async function classifyFile(file: string, blob: Blob): Promise<ClassifiedFile> {
   try {
     const isAssignment = /\.(md|markdown|lesson\.json)$/i.test(file) || text.startsWith('---');
     if (isAssignment && !text.includes('"swarmscopeResult"'))
-      return { file, assignment: readAssignment(text, courseSource) };
+      return { file, assignment: readAssignment(text, currentSource) };
     return { file, text, assignment: readResult(text).assignment };
   } catch (error) {
     if (error instanceof BadResult) return { file, reason: error.message };

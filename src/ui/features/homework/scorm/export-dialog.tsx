@@ -12,7 +12,7 @@ import { downloadBlob } from '../../../components/download.ts';
 import { Form } from '../../../components/fields.tsx';
 import { well } from '../../../components/surfaces.ts';
 import { useAttempt } from '../../../components/use-attempt.ts';
-import { lessonSources } from '../../../player/store/course.ts';
+import { courseSource } from '../../../player/store/whole-course.ts';
 import { fetchPageFiles, whyNoPageFiles } from './page-files.ts';
 import { buildPackage } from './scorm-package.ts';
 
@@ -34,7 +34,7 @@ function ExportForm({ assignment }: { assignment: Assignment }) {
   const download = async (): Promise<void> => {
     setFile('');
     const masteryScore = passMark === '' ? null : Number(passMark);
-    const zip = buildPackage(assignment, (id) => lessonSources.get(id), await fetchPageFiles(), masteryScore);
+    const zip = buildPackage(assignment, courseSource, await fetchPageFiles(), masteryScore);
     const name = `${slugOf(title)}-scorm.zip`;
     downloadBlob(name, new Blob([zip], { type: 'application/zip' }));
     setFile(name);

@@ -12,6 +12,7 @@ import { PlatformDelivery } from './platform-delivery.ts';
 import { PlatformSession } from './platform-session.ts';
 import { BadSuspendData, packWork, type SuspendedWork, unpackWork } from './suspend-data.ts';
 import { UnsentWork } from './unsent-work.ts';
+import '../../../player/store/whole-course.ts';
 
 /** A notice that the student must read before the assignment opens. `proceed` opens it. */
 export type BlockingNotice =

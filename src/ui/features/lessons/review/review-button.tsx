@@ -1,8 +1,10 @@
 /** The button that opens the review of wrongly answered questions, if there are any. */
 import { plural } from '@lingui/core/macro';
 import { Repeat } from 'lucide-react';
-import { type JSX, useMemo } from 'react';
+import { type JSX, useEffect, useMemo, useReducer } from 'react';
 import { Button } from '../../../components/button.tsx';
+import { reportMissingPart } from '../../../components/lazy.tsx';
+import { hasLessons, loadLessons } from '../../../player/store/course.ts';
 import { useLesson } from '../../../player/store/lesson-store.ts';
 import { openDialog } from '../../../state/dialog.ts';
 import { type MissedQuestion, questionsToReview } from './missed-questions.ts';
@@ -10,7 +12,13 @@ import { type MissedQuestion, questionsToReview } from './missed-questions.ts';
 function useReview(): MissedQuestion[] {
   const missed = useLesson((state) => state.progress.missed);
   const openLesson = useLesson((state) => state.lesson?.id);
-  return useMemo(() => questionsToReview(missed, openLesson), [missed, openLesson]);
+  const lessons = useMemo(() => missed?.map(({ lesson }) => lesson) ?? [], [missed]);
+  const [, noteLoaded] = useReducer((count: number) => count + 1, 0);
+  const isLoaded = hasLessons(lessons);
+  useEffect(() => {
+    if (!isLoaded) loadLessons(lessons).then(noteLoaded, reportMissingPart);
+  }, [isLoaded, lessons]);
+  return useMemo(() => (isLoaded ? questionsToReview(missed, openLesson) : []), [isLoaded, missed, openLesson]);
 }
 
 /** Explains on a lesson's closing screen why the review has more questions than were missed in that lesson. */

@@ -13,6 +13,7 @@ import { ContentBlock } from '../../../player/text/content-block.tsx';
 import { closeDialog } from '../../../state/dialog.ts';
 import { AnswerFeedback, QuestionCard } from '../question-card.tsx';
 import { type MissedQuestion, questionsToReview } from './missed-questions.ts';
+import '../../../player/store/whole-course.ts';
 
 function nextRound(): MissedQuestion[] {
   const { progress, lesson } = useLesson.getState();

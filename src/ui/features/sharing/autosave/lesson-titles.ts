@@ -11,7 +11,9 @@ function untitledLessonIn({ view }: AutosaveSummary): string | null {
 /** Loads the course only if a title is missing. A lesson that no longer exists stays without one. */
 export async function withLessonTitles(all: AutosaveSummary[]): Promise<AutosaveSummary[]> {
   if (!all.some(untitledLessonIn)) return all;
-  const { lessonWithId } = await retrying(() => import('../../../player/store/lesson-lookup.ts'));
+  const [{ lessonWithId }] = await retrying(() =>
+    Promise.all([import('../../../player/store/lesson-lookup.ts'), import('../../../player/store/whole-course.ts')]),
+  );
   return all.map((work) => {
     const id = untitledLessonIn(work);
     const title = id && lessonWithId(id)?.title;
