@@ -72,6 +72,9 @@ import type {
   TimeState,
 } from './worker-messages.ts';
 
+const challengeRecording = typed<ChallengeRecording>(
+  v.object({ link: text, metAt: v.optional(v.number()), seal: text }),
+);
 const keptValues = v.optional(v.union([flag, v.literal('needed'), v.array(v.string())]));
 
 /** It names no type of valibot, which programs that use the library's types do not have. */
@@ -372,20 +375,23 @@ export const CALLS = {
     challenge: v.optional(v.unknown()),
     published: v.optional(v.unknown()),
   }).answers<{ recording: ChallengeRecording | null }>(),
-  /** Lists the private values that a recording holds for its grade, and replaces those with the `withheld` ids. */
+  /**
+   * Lists the private values that a recording holds for its grade, and replaces those with the `withheld` ids. If it has
+   * replaced any, `isSolved` says whether the goals are still met.
+   */
   'review-recording': call({
-    link: text,
+    recording: challengeRecording,
     challenge: anyObject,
     published: v.optional(v.unknown()),
     withheld: texts,
-  }).answers<{ link: string; contents: SharedItem[] }>(),
+  }).answers<{ recording: ChallengeRecording; contents: SharedItem[]; isSolved?: boolean }>(),
   /**
    * Replays a recording against a challenge. The running cluster does not change. A text is the reason why it cannot be
    * replayed.
    */
   'replay-challenge': call({
     challenge: anyObject,
-    recording: typed<ChallengeRecording>(v.object({ link: text, metAt: v.optional(v.number()), seal: text })),
+    recording: challengeRecording,
     withSession: v.optional(flag),
   }).answers<{
     replay: ChallengeReplay | string;
@@ -475,7 +481,7 @@ export const CALLS = {
     /** The ids of the values that the user lets leave. */
     included: v.optional(texts),
     published: v.optional(v.unknown()),
-  }).answers<{ value: unknown }>(),
+  }).answers<{ value: unknown; repeated?: SharedItem[] }>(),
   /**
    * Opens saved work. `otherwise` is loaded if that fails and no cluster is loaded yet. `failure` is why it could not
    * be opened, or null on success.

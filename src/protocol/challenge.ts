@@ -8,6 +8,8 @@ export interface ChallengeRecording {
   metAt?: Micros;
   /** Ties the number of hints to this run. */
   seal: string;
+  /** The student has kept values at home that the run needed, so this is the run with their placeholders. */
+  lacksValues?: boolean;
 }
 
 export interface ChallengeReplay {

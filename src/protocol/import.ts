@@ -81,8 +81,9 @@ export interface SharedItem {
 /**
  * A `report` names the variable in place of its value. An `export` and the `recording` of a crash get placeholders.
  * So do the lines of a `terminal` and `work`, such as `{ command }` or `{ files }`, which may have values of their own.
+ * `words` are masked as an export is, and the answer lists the values that they repeat.
  */
-export const MASKED_AS = ['report', 'export', 'terminal', 'recording', 'work'] as const;
+export const MASKED_AS = ['report', 'export', 'terminal', 'recording', 'work', 'words'] as const;
 export type MaskedAs = (typeof MASKED_AS)[number];
 
 /** The private values that the user lets leave: all, none, the needed ones, or those with these ids. */

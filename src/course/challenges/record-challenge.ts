@@ -7,6 +7,7 @@ import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { saveSession } from '../../sandbox/saved/saved-branches.ts';
 import type { SavedFiles } from '../../sandbox/saved/saved-files.ts';
+import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 
 /** Hashes the hint count with the run's hash, which reveals an edit. Saved results depend on this formula. */
@@ -25,9 +26,15 @@ export async function recordChallenge(
   hints: number,
   metAt?: Micros,
 ): Promise<ChallengeRecording | null> {
-  const { branches: _branches, branch: _branch, earlier: formedWith, ...session } = saveSession(start, travel);
+  const saved = saveSession(start, travel);
+  if (takeoverIndexIn(saved.inputs) < 0 || !travel.branch.recording.complete) return null;
+  return recordingFrom({ ...saved, files }, hints, metAt);
+}
+
+/** Cuts a session down to the student's run, and seals that. */
+export async function recordingFrom(saved: SavedSession, hints: number, metAt?: Micros): Promise<ChallengeRecording> {
+  const { branches: _branches, branch: _branch, earlier: formedWith, ...session } = saved;
   const takeover = takeoverIndexIn(session.inputs);
-  if (takeover < 0 || !travel.branch.recording.complete) return null;
   // The replay builds its own cluster. Earlier inputs and the summary would reveal solutions and an incident's cause.
   const { summary: _summary, ...outcome } = session.outcome!;
   // The recording begins with the rules that applied at the takeover, and not with those of a lesson's saved moment.
@@ -37,7 +44,6 @@ export async function recordChallenge(
     ...(earlier?.length && { earlier }),
     inputs: session.inputs.slice(takeover),
     outcome,
-    files,
   });
   return { link, ...(metAt !== undefined && { metAt }), seal: sealOf(session.hash, hints) };
 }

@@ -25,7 +25,12 @@ export const itemResultSchema = v.object({
   /** By the index of the step. A recording ends when the goals are met, or before Show me. */
   recordings: v.record(
     v.string(),
-    v.object({ link: v.string(), metAt: v.exactOptional(v.pipe(v.number(), v.safeInteger())), seal: text }),
+    v.object({
+      link: v.string(),
+      metAt: v.exactOptional(v.pipe(v.number(), v.safeInteger())),
+      seal: text,
+      lacksValues: v.exactOptional(v.boolean()),
+    }),
   ),
 });
 

@@ -52,6 +52,13 @@ test('a damaged, foreign, duplicate or outdated file is listed, and the others a
   });
 });
 
+test('a result that lacks private values gets a note, and no warning', async () => {
+  const result = JSON.parse(file('A', { isSolved: false }));
+  result.items.own.recordings[1].lacksValues = true;
+  const { rows } = await roster(JSON.stringify(result));
+  expect(rows[0].remarks).toEqual([{ level: 'note', text: expect.stringContaining('kept private values') }]);
+});
+
 test('a copy, a false claim and a namesake are noticed', async () => {
   const all = await roster(
     file('S10', { by: 'S2' }),

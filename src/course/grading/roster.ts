@@ -189,6 +189,8 @@ function remarksOn(student: Student, all: readonly Student[]): Remark[] {
     formerNames && t`The name was changed from ${formerNames}.`,
     laterNames && t`Also handed in as ${laterNames}.`,
     others.some(hasSameName) && t`Another result has the same name.`,
+    Object.values(result.items).some(({ recordings }) => Object.values(recordings).some((one) => one.lacksValues)) &&
+      t`The student has kept private values out of an exercise, so it was graded with placeholders.`,
     challenges.some(({ disputedTest }) => disputedTest === 'overruled') &&
       t`Only today's failure test fails this work. Releases up to 1.3.0 had a laxer one, which counts only for an assignment with “swarmscopeAssignment: 1”.`,
     challenges.some(({ disputedTest }) => disputedTest === 'trusted') &&

@@ -11,6 +11,11 @@ export class Placeholders {
   readonly #given = new Map<string, string>();
   #last = 0;
 
+  /** Returns the placeholder of a value, if it has got one. */
+  given(value: string): string | undefined {
+    return this.#given.get(value);
+  }
+
   /** Returns a function that gives them out. `work` may have some already, from an earlier time that it was shared. */
   for(work: PrivateValues): StandIn {
     for (const [text] of work.places)

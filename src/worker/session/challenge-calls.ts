@@ -7,10 +7,8 @@ import { cached } from '../../lib/cached.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
 import type { SessionPlatform } from '../platform.ts';
-import { maskRecording } from '../sharing/masked-recording.ts';
+import { maskRecording, reviewRecording } from '../sharing/masked-recording.ts';
 import type { Handler } from './session-context.ts';
-
-export { reviewRecording } from '../sharing/masked-recording.ts';
 
 const byPlatform = new WeakMap<SessionPlatform, Challenges>();
 
@@ -21,6 +19,9 @@ export const record: Handler<'record-challenge'> = async ({ current, exclusive, 
   const recording = await exclusive(() => recordChallenge(current().loaded, call.hints, call.metAt));
   return recording ? maskRecording(recording, call, challengesOf(platform)) : { recording };
 };
+
+export const review: Handler<'review-recording'> = ({ platform }, call) =>
+  reviewRecording(call, challengesOf(platform));
 
 export const replay: Handler<'replay-challenge'> = ({ platform, replays }, { challenge, recording, withSession }) =>
   replays.watch('recording', async (onProgress) => ({

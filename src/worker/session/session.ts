@@ -440,7 +440,7 @@ export class Session {
         return { moved: await returnFiles(this.#loaded, files, inPlace) };
       }),
     'prepare-challenge': async (call) => (await loadChallenges()).prepare(this.#context, call),
-    'review-recording': async (call) => (await loadChallenges()).reviewRecording(call),
+    'review-recording': async (call) => (await loadChallenges()).review(this.#context, call),
     'record-challenge': async (call) => (await loadChallenges()).record(this.#context, call),
     'replay-challenge': async (call) => (await loadChallenges()).replay(this.#context, call),
     playtest: async (call) => (await loadPlaytests()).play(this.#context, call),
@@ -491,7 +491,7 @@ export class Session {
     },
     share: (call) => share(this.#loaded, call, this.#platform, this.#current.followed?.place),
     'list-values': ({ value }) => listValues(value),
-    mask: async (call) => ({ value: await mask(this.#loaded, call) }),
+    mask: (call) => mask(this.#loaded, call),
     open: (call) => {
       this.#failureTest.stop();
       this.#context.replays.cancelOpening();

@@ -6,6 +6,7 @@ import { parseMove } from '../../course/format/move.ts';
 import type { Challenge } from '../../course/grading/challenge.ts';
 import { mask } from '../../node/watch/mask-objects.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
+import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { withoutNotes } from '../../sandbox/saved/without-notes.ts';
 import { Student } from '../../testing/classroom/student.ts';
 import { create, leaks, open, share } from '../../testing/fixtures/leaks.ts';
@@ -102,9 +103,20 @@ test('a result keeps the values that its grade needs, until the student takes on
   const { recording } = await student.call({ call: 'record-challenge', hints: 0, challenge });
   expect(JSON.stringify(await decodeLink(recording!.link))).not.toContain('Zq64abc1');
   expect(await student.replay(recording!)).toMatchObject({ isSolved: true, match: 'exact' });
-  const review = { call: 'review-recording', link: recording!.link, challenge } as const;
+  const review = { call: 'review-recording', recording: recording!, challenge } as const;
   const { contents } = await student.call({ ...review, withheld: [] });
   expect(contents.map(({ name }) => name)).toEqual(['MODE', 'app']);
-  const { link } = await student.call({ ...review, withheld: [contents[0]!.id] });
-  expect(JSON.stringify(await decodeLink(link))).not.toContain('Vq7needed');
+  const without = await student.call({ ...review, withheld: [contents[0]!.id] });
+  expect(JSON.stringify(await decodeLink(without.recording.link))).not.toContain('Vq7needed');
+  expect(without).toMatchObject({ isSolved: false, recording: { lacksValues: true } });
+  const { seed } = await student.replay(recording!);
+  expect(await student.replay(without.recording)).toMatchObject({ isSolved: false, match: 'exact', hints: 0, seed });
+
+  const edited = await encodeLink({ ...(await decodeLink(recording!.link)), hash: '0' });
+  const forged = await student.call({
+    ...review,
+    recording: { ...recording!, link: edited },
+    withheld: [contents[0]!.id],
+  });
+  expect(await student.replay(forged.recording)).toMatchObject({ match: 'altered' });
 });

@@ -1,7 +1,7 @@
 /** Masks what leaves a session: saved work, reports and exports. `stacks/masking` decides what is private. */
 import { cached } from '../../lib/cached.ts';
 import { isImported, type SharedItem } from '../../protocol/import.ts';
-import type { PageCall } from '../../protocol/worker-messages.ts';
+import type { AnswerOf, PageCall } from '../../protocol/worker-messages.ts';
 import { branchesOf } from '../../sandbox/saved/saved-branches.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
 import { effective, withoutNotes } from '../../sandbox/saved/without-notes.ts';
@@ -110,20 +110,20 @@ export function valuesWrittenIn(written: unknown): SharedItem[] {
 export function maskForExport(
   loaded: LoadedWorld,
   { value, as, published, included: ids = [] }: PageCall<'mask'>,
-): unknown {
+): AnswerOf<'mask'> {
   const { start, travel, files } = loaded;
   if (as === 'recording') {
     const { session } = travel.branch.recording;
     const work = withoutUnusedFiles({ ...session, start });
     const values = valuesOf(work, published);
-    return values.mask({ ...work, inputs: effective(work.inputs) }, placeholdersOf(loaded).for(values));
+    return { value: values.mask({ ...work, inputs: effective(work.inputs) }, placeholdersOf(loaded).for(values)) };
   }
   const branches = travel.branches.map(({ recording }) => ({ inputs: recording.inputs }));
   const inputs = branches.flatMap((branch) => branch.inputs);
   const work = { start, files, branches };
   const rejected = travel.branches.flatMap(({ world }) => [...world.rejectedRequests]);
   const options = optionsFor({ start, inputs, outcome: { engine: 0, decisions: {}, rejected } }, published);
-  if (as === 'report') return maskReport(value, work, options);
+  if (as === 'report') return { value: maskReport(value, work, options) };
 
   const own = as === 'work' ? value : as === 'terminal' ? unnotedLines(value, inputs) : null;
   const { nodes, services, tasks, machines } = travel.shown.snapshot();
@@ -132,7 +132,7 @@ export function maskForExport(
   const values = new PrivateValues([work, own], { ...options, names });
   const standIn = placeholdersOf(loaded).for(values);
   const included = includedBy(ids, [...values.found.keys()], []);
-  if (as === 'work') return values.mask(value, standIn, included);
+  if (as === 'work') return { value: values.mask(value, standIn, included) };
 
   const rewrite = values.rewriter(standIn, included);
   // A line or a file that was printed whole looks as it does in a link, so its short values are replaced too.
@@ -150,12 +150,21 @@ export function maskForExport(
         printed.set(line, lines.length === sharedLines.length ? sharedLines[index]! : standIn(text.trim(), line));
   }
   const longestFirst = [...printed].filter(([text]) => text.length >= 3).sort(([a], [b]) => b.length - a.length);
-  return mapTexts(value, (text) =>
+  const masked = mapTexts(value, (text) =>
     rewrite(
       longestFirst.reduce((rest, [whole, shared]) => rest.replaceAll(whole, () => shared), text),
       { kind: 'echo' },
     ),
   );
+  if (as !== 'words') return { value: masked };
+  const [before, after] = [value, masked].map((texts) => JSON.stringify(texts).match(/placeholder\d+/g) ?? []);
+  const count = (list: readonly string[], placeholder: string | undefined): number =>
+    list.filter((one) => one === placeholder).length;
+  const repeated = [...values.found.keys()].filter((one) => {
+    const placeholder = placeholdersOf(loaded).given(one);
+    return count(after!, placeholder) > count(before!, placeholder);
+  });
+  return { value: masked, repeated: itemsOf(values, repeated, [], included) };
 }
 
 /** A line that begins with a space has no note, so the terminal's own text is read too. */

@@ -1,5 +1,6 @@
-/** Masks a student's recording of a challenge, which leaves in their result. Masking never lowers the grade. */
+/** Masks a student's recording of a challenge, which leaves in their result. Only the student's choice lowers the grade. */
 import type { Challenges } from '../../course/challenges/challenges.ts';
+import { recordingFrom } from '../../course/challenges/record-challenge.ts';
 import type { Challenge } from '../../course/grading/challenge.ts';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
 import type { AnswerOf, PageCall } from '../../protocol/worker-messages.ts';
@@ -39,20 +40,32 @@ export async function maskRecording(
 }
 
 /** Lists the private values that a stored recording holds because its grade needs them, and takes out those `withheld`. */
-export async function reviewRecording({
-  link,
-  challenge,
-  published,
-  withheld,
-}: PageCall<'review-recording'>): Promise<AnswerOf<'review-recording'>> {
-  const session = await decodeLink(link);
-  const { moment } = challenge as Partial<Challenge>;
+export async function reviewRecording(
+  { recording, published, withheld, ...call }: PageCall<'review-recording'>,
+  challenges: Challenges,
+): Promise<AnswerOf<'review-recording'>> {
+  const session = await decodeLink(recording.link);
+  const challenge = call.challenge as Challenge;
+  const { moment } = challenge;
   const values = valuesOf(session, [published, challenge, moment && (await decodeLink(moment)), session.start]);
   const listed = values.listedIn(session);
   const included = new Set(listed.filter((value) => !withheld.includes(idOf(value))));
   const contents = itemsOf(values, listed, listed, included);
-  if (included.size === listed.length) return { link, contents };
-  return { link: await encodeLink(values.mask(session, new Placeholders().for(values), included)), contents };
+  if (included.size === listed.length) return { recording, contents };
+  const masked = values.mask(session, new Placeholders().for(values), included);
+  // The new recording below must replay by itself, without decisions that are imposed on it.
+  const link = await encodeLink({ ...masked, outcome: masked.outcome && { ...masked.outcome, decisions: {} } });
+  let lacking = { ...recording, link };
+  let replay = await challenges.replay(challenge, lacking, { withSession: true });
+  const earned = await challenges.replay(challenge, recording);
+  // The run goes differently with placeholders. It is recorded as it goes now, or else it would look edited.
+  const hints = typeof earned !== 'string' && earned.match === 'exact' ? earned.hints : null;
+  if (typeof replay !== 'string' && replay.match === 'altered' && hints !== null) {
+    lacking = await recordingFrom(JSON.parse(replay.session!), hints, recording.metAt);
+    replay = await challenges.replay(challenge, lacking);
+  }
+  const isSolved = typeof replay !== 'string' && replay.isSolved;
+  return { recording: { ...lacking, lacksValues: true }, contents, isSolved };
 }
 
 function isAsGood(replay: ChallengeReplay | string, earned: ChallengeReplay | string): boolean {

@@ -56,7 +56,7 @@ export async function share(
   };
 }
 
-export async function mask(loaded: LoadedWorld, call: PageCall<'mask'>): Promise<unknown> {
+export async function mask(loaded: LoadedWorld, call: PageCall<'mask'>): Promise<AnswerOf<'mask'>> {
   return (await loadMasking()).maskForExport(loaded, call);
 }
 

@@ -5,7 +5,7 @@ import { slugOf } from '../../../lib/slug.ts';
 import type { SharedItem } from '../../../protocol/import.ts';
 import { downloadText } from '../../components/download.ts';
 import { recordingsStored, recordUnsolved, replayAndSave } from '../../player/homework/graded-challenge.ts';
-import { homeworkProgress, isStepDecided, readableItems, resultIn } from '../../player/homework/homework-items.ts';
+import { isStepDecided, readableItems, resultIn } from '../../player/homework/homework-items.ts';
 import { type Homework, homeworkOf, useHomework } from '../../player/homework/homework-store.ts';
 import { assignedItem } from '../../player/play/homework-item.ts';
 import { reviewedItems } from './result-values.ts';
@@ -37,10 +37,9 @@ export async function handIn(
   const homework = latest();
   if (!homework) return null;
   const { assignment, id, name, formerNames } = homework;
-  const { items, values } = await reviewedItems(homework, withheld);
+  const { items, grade, values } = await reviewedItems(homework, withheld);
   if (values.some((value) => !seen.some((one) => one.id === value.id))) return values;
   const { title } = assignment;
-  const { percent } = homeworkProgress(homework).grade;
   const date = new Date().toISOString();
   const file = `${slugOf(title)}-${slugOf(name)}.result.json`;
   const result = {
@@ -49,7 +48,7 @@ export async function handIn(
     name,
     ...(formerNames.length > 0 && { formerNames }),
     date,
-    percent,
+    percent: grade.percent,
     items,
   };
   downloadText(file, writeResult(result), 'application/json');

@@ -1,9 +1,10 @@
 /** An assignment as the student sees it: their name, the items, the score, and handing in. */
 
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
-import { type JSX, useState } from 'react';
+import { type JSX, useEffect, useState } from 'react';
 import { BadLesson } from '../../../course/format/markdown/mistake.ts';
+import type { Grade } from '../../../course/grading/grade.ts';
 import type { SharedItem } from '../../../protocol/import.ts';
 import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
@@ -19,6 +20,7 @@ import { useCapability } from '../../state/capabilities.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { type HandInResult, handIn } from './hand-in.ts';
 import { ItemList } from './item-list.tsx';
+import { reviewedItems } from './result-values.ts';
 import { useVisit } from './scorm/platform-visit.ts';
 import { StudentForm } from './student-form.tsx';
 import '../../player/store/whole-course.ts';
@@ -73,7 +75,9 @@ function ScoreFooter(props: { homework: Homework; standing: HomeworkProgress; is
   const [seen, setSeen] = useState<SharedItem[]>([]);
   const [withheld, setWithheld] = useState<string[]>([]);
   const idsWithout = (ids: readonly string[]): string[] => seen.flatMap(({ id }) => (ids.includes(id) ? [] : id));
-  const { grade, isComplete } = standing;
+  const reduced = useGradeWithout(homework, withheld);
+  const { isComplete } = standing;
+  const grade = typeof reduced === 'object' && reduced ? reduced : standing.grade;
   const { percent } = grade;
   const downloadResult = async (): Promise<void> => {
     if (handedIn === 'writing') return;
@@ -94,7 +98,9 @@ function ScoreFooter(props: { homework: Homework; standing: HomeworkProgress; is
             items={seen}
             choice={{ included: idsWithout(withheld), onChange: (ids) => setWithheld(idsWithout(ids)) }}
           />
-          {withheld.length > 0 && <p className="text-small">{t`Without a value, its exercise may earn no points.`}</p>}
+          <p role="status" className="text-small font-[650] empty:hidden">
+            {reduced !== null && consequenceText(reduced, standing.grade)}
+          </p>
         </section>
       )}
       <div className="flex items-center gap-3">
@@ -106,7 +112,7 @@ function ScoreFooter(props: { homework: Homework; standing: HomeworkProgress; is
             variant={isComplete ? 'primary' : 'default'}
             size="large"
             icon={Download}
-            disabled={homework.name === '' || isRenaming}
+            disabled={homework.name === '' || isRenaming || typeof reduced === 'string'}
             aria-busy={handedIn === 'writing'}
             onClick={() => void downloadResult()}
           >
@@ -125,6 +131,37 @@ function ScoreFooter(props: { homework: Homework; standing: HomeworkProgress; is
       </p>
     </div>
   );
+}
+
+/** Returns the grade without the `withheld` values, or null if there are none. Until it is known, a text says why. */
+function useGradeWithout(homework: Homework, withheld: string[]): Grade | string | null {
+  const [known, setKnown] = useState<{ withheld: string[]; grade: Grade | string }>();
+  useEffect(() => {
+    if (withheld.length === 0) return;
+    let isCurrent = true;
+    void reviewedItems(homework, withheld)
+      .then(
+        ({ grade }) => grade,
+        (error: unknown) => (error instanceof Error ? error.message : String(error)),
+      )
+      .then((grade) => isCurrent && setKnown({ withheld, grade }));
+    return () => {
+      isCurrent = false;
+    };
+  }, [homework, withheld]);
+  if (withheld.length === 0) return null;
+  return known?.withheld === withheld ? known.grade : t`Replaying your exercises without the unticked values…`;
+}
+
+function consequenceText(reduced: Grade | string, { points }: Grade): string {
+  if (typeof reduced === 'string') return reduced;
+  const lost = points - reduced.points;
+  return lost > 0
+    ? plural(lost, {
+        one: 'Without the unticked values you lose # point. Your teacher sees that values were left out.',
+        other: 'Without the unticked values you lose # points. Your teacher sees that values were left out.',
+      })
+    : t`Without the unticked values you keep your points. Your teacher sees that values were left out.`;
 }
 
 const platformNote = (isRecorded: boolean): string =>
