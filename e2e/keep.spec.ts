@@ -183,6 +183,9 @@ test('the edits survive a reload, the words are masked, and the exercise has hin
   await keep.screen.getByLabel('Lesson title').fill('Week 7');
   await button(keep.chapter, 'Make it an exercise').click();
   await keep.chapter.getByLabel('Your own words').fill('The password is Herbst2026qZ.');
+  await expect(keep.screen).toContainText('Your words repeat private values.', { timeout: 60_000 });
+  await expect(button(keep.screen, 'Share with the class')).toBeDisabled();
+  await keep.screen.getByRole('radio', { name: 'Use a placeholder' }).click();
   await expect(keep.screen).toContainText('Saved under Teach.', { timeout: 60_000 });
   await button(keep.screen, 'Close').click();
   await type(swarm, 'node1', 'docker service scale -d web=2', 20);

@@ -5,11 +5,13 @@ import { recapOf } from '../../../ui/app/course/chapter-recap.ts';
 import {
   beginKeeping,
   changeChapter,
+  decideOnWords,
   renameLesson,
   setPrivateValues,
   undoEdit,
   useKeep,
 } from '../../../ui/features/keep/keep-state.ts';
+import { undecidedWordsVerdict, valuesInGoals } from '../../../ui/features/keep/missing-values.ts';
 import { deleteUserLesson, useUserLessons } from '../../../ui/player/store/user-lessons.ts';
 import { useCluster } from '../../../ui/state/cluster-store.ts';
 import { saveKeepDraft, useKeepDraft } from '../../../ui/state/keep-draft.ts';
@@ -64,6 +66,39 @@ test('every text that the teacher types gets the placeholders of the commands', 
   setPrivateValues(false);
   expect(await written()).toBe(source);
   expect(stored()).toEqual([source]);
+});
+
+test('a private value in the words awaits a decision, and may stay there without entering the commands', async () => {
+  await teacher.type('docker service create -d --name web -e STAGE=staging-two nginx', 20);
+  await open();
+  renameLesson('Swarm in staging-two');
+  changeChapter(0, { words: `Use ${PASSWORD}.` });
+  await written();
+  const [stage, password] = ['staging-two', PASSWORD].map(
+    (text) => useKeep.getState().repeated.find((one) => one.text === text)!,
+  );
+  const verdict = () => undecidedWordsVerdict(useKeep.getState().repeated, useKeep.getState().wordChoices);
+  expect(verdict()).toEqual({ is: 'broken', text: expect.stringMatching(/POSTGRES_PASSWORD.*STAGE/) });
+  expect(stored().join()).not.toContain('staging-two');
+
+  decideOnWords(stage.id, true);
+  expect(verdict()!.text).not.toContain('STAGE');
+  decideOnWords(password.id, false);
+  const source = await written();
+  expect(verdict()).toBeNull();
+  expect(source).toMatch(/Swarm in staging-two.*Use placeholder\d.*STAGE=placeholder/s);
+  expect(source).not.toContain(PASSWORD);
+  expect([await reload(), verdict()]).toEqual([source, null]);
+});
+
+test('the values that the goals of an exercise name are offered, and the goals then have them', async () => {
+  changeChapter(0, { form: 'exercise' });
+  await written();
+  const named = () => valuesInGoals(useKeep.getState().lecture, useKeep.getState().replayed);
+  const pin = named().find(({ name }) => name === 'PIN')!;
+  setPrivateValues([pin.id]);
+  expect(await written()).toMatch(/say: .*PIN.*7/);
+  expect(named().find(({ id }) => id === pin.id)).toMatchObject({ is: 'kept' });
 });
 
 test('the edits stay when the lecture goes on, and the earlier lesson is not overwritten', async () => {

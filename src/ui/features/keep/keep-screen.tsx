@@ -26,7 +26,7 @@ import {
   undoEdit,
   useKeep,
 } from './keep-state.ts';
-import { missingValuesVerdict } from './missing-values.ts';
+import { missingValuesVerdict, undecidedWordsVerdict } from './missing-values.ts';
 import { PrivateValues } from './private-values.tsx';
 import { type Verdict, verdictOf } from './verdict.ts';
 
@@ -40,7 +40,7 @@ interface Props {
 }
 
 export function KeepScreen({ recapOf, onEdit }: Props): JSX.Element {
-  const { lecture, draft, lesson, edits, undone, failure, isWriting } = useKeep();
+  const { lecture, draft, lesson, edits, undone, failure, isWriting, repeated, wordChoices } = useKeep();
   // After a reload, this screen can open before the cluster has.
   const session = useCluster(({ snapshot, isRecorded, sessionNumber }) =>
     snapshot && !isRecorded ? sessionNumber : null,
@@ -77,7 +77,7 @@ export function KeepScreen({ recapOf, onEdit }: Props): JSX.Element {
               <Button
                 variant="quiet"
                 className="phone:order-2"
-                disabled={!lesson}
+                disabled={!lesson || undecidedWordsVerdict(repeated, wordChoices) !== null}
                 inert={isWriting}
                 onClick={() => onEdit(handOver())}
               >
@@ -112,11 +112,13 @@ export function KeepScreen({ recapOf, onEdit }: Props): JSX.Element {
 }
 
 function Chapters({ draft, actions }: { draft: Draft; actions: number }): JSX.Element {
-  const { lecture, selected, replayed, lesson, failure, isStored, isWriting } = useKeep();
+  const { lecture, selected, replayed, lesson, failure, isStored, isWriting, repeated, wordChoices } = useKeep();
   const isLost = useUserLessons((state) => state.isLost);
   const chapter = selectedIn(draft, selected)!;
   const verdict =
-    missingValuesVerdict(lecture, lesson && replayed?.difference) ?? verdictOf(draft, replayed, lesson, failure);
+    missingValuesVerdict(lecture, lesson && replayed?.difference) ??
+    undecidedWordsVerdict(repeated, wordChoices) ??
+    verdictOf(draft, replayed, lesson, failure);
   const disabled = verdict.is === 'waiting' || verdict.is === 'broken';
   const exits = { lesson: lesson ?? NO_LESSON, isMasked: true, disabled, onUse: storeLesson };
   return (

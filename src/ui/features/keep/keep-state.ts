@@ -17,16 +17,15 @@ import {
   withWordsOnClients,
 } from '../../../course/keep/edits.ts';
 import { type ChapterResult, writeKeptLesson } from '../../../course/keep/write-lesson.ts';
-import { deepEqual } from '../../../lib/deep-equal.ts';
 import { fnv } from '../../../lib/fnv.ts';
-import type { KeptValues } from '../../../protocol/import.ts';
+import type { KeptValues, SharedItem } from '../../../protocol/import.ts';
 import type { Lecture, LectureReplay, ReplayedChapter } from '../../../protocol/kept-lecture.ts';
 import { markdownDraft, newLessonId, saveUserLesson, useUserLessons } from '../../player/store/user-lessons.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { saveKeepDraft } from '../../state/keep-draft.ts';
 import { publishedTexts } from '../../state/published-texts.ts';
 import { call } from '../../state/worker-client.ts';
-import { maskedDraft } from './masked-draft.ts';
+import { type MaskedDraft, maskedDraft, type WordChoices } from './masked-draft.ts';
 import { type SavedDraft, savedDraft } from './saved-draft.ts';
 
 export type RecapOf = (chapter: ReplayedChapter) => ChapterResult['recap'];
@@ -54,8 +53,9 @@ interface KeepState {
   lesson: Lesson | null;
   /** The latest texts are being masked. Meanwhile `lesson` is the one before, so that the screen does not flicker. */
   isWriting: boolean;
-  /** The teacher's own texts have private values, which the lesson does not. */
-  hasMaskedTexts: boolean;
+  /** The private values that the teacher's own words repeat. */
+  repeated: readonly SharedItem[];
+  wordChoices: WordChoices;
   failure: string;
   isStored: boolean;
 }
@@ -70,7 +70,8 @@ const EMPTY: KeepState = {
   replayed: null,
   lesson: null,
   isWriting: false,
-  hasMaskedTexts: false,
+  repeated: [],
+  wordChoices: {},
   failure: '',
   isStored: false,
 };
@@ -88,7 +89,7 @@ let awaited: { run: string; plan: string } | null = null;
 let runs = 0;
 /** The latest draft whose lesson is to be written, and the worker's call that masks a draft. */
 let writing: { draft: Draft } | null = null;
-let masking: Promise<Draft> | undefined;
+let masking: Promise<MaskedDraft> | undefined;
 
 const hasCluster = (): boolean => kept.session === useCluster.getState().sessionNumber;
 
@@ -114,12 +115,13 @@ export function beginKeeping(recapOf: RecapOf): void {
     lastField = undefined;
     const edits = withWordsOnClients(lecture, saved?.edits ?? []);
     const shown = ids.indexOf(saved?.selected ?? '');
+    set({ wordChoices: saved?.wordChoices ?? {} });
     set({ edits, selected: shown >= 0 ? shown : (tickedOf(editedDraft(lecture, '', edits))[0]?.key ?? 0) });
   });
 }
 
 function saveDraft(): void {
-  const { lecture, edits, selected, privateValues } = get();
+  const { lecture, edits, selected, privateValues, wordChoices } = get();
   if (!lecture || !hasCluster()) return;
   const { title, lesson, isWanted } = kept;
   const shown = chapterIdsOf(lecture)[selected] ?? '';
@@ -128,6 +130,7 @@ function saveDraft(): void {
     edits: [...edits],
     selected: shown,
     privateValues,
+    wordChoices,
     lesson: isWanted ? lesson : null,
   } satisfies SavedDraft);
 }
@@ -136,6 +139,13 @@ export function setPrivateValues(privateValues: KeptValues): void {
   set({ privateValues, lesson: null });
   saveDraft();
   void read();
+}
+
+/** Decides whether a private value `stays` in the teacher's words. The commands are not affected. */
+export function decideOnWords(id: string, stays: boolean): void {
+  set({ wordChoices: { ...get().wordChoices, [id]: stays } });
+  saveDraft();
+  update();
 }
 
 /** Starts a run of the worker in place of the last one. Resolves to null if it fails, or another has replaced it. */
@@ -199,14 +209,13 @@ async function write(lecture: Lecture, draft: Draft, replayed: Replayed): Promis
     // Keystrokes that come while the worker is busy are masked together.
     await Promise.allSettled([masking]);
     if (!isWanted()) return;
-    masking = maskedDraft(lecture, draft, get().privateValues);
-    const masked = await masking;
+    masking = maskedDraft(lecture, draft, get().privateValues, get().wordChoices);
+    const { draft: masked, repeated } = await masking;
     if (!isWanted()) return;
     const chapters = tickedOf(masked).map((chapter) => [chapter, replayed.chapters.get(chapter.key)!] as const);
     const [{ opening }, { recorded }] = [lecture, replayed];
     const source = writeKeptLesson({ id: kept.lesson.fileId, title: masked.title, opening, recorded, chapters });
-    const hasMaskedTexts = !deepEqual(masked, draft);
-    set({ lesson: markdownDraft(source, kept.lesson.id), isWriting: false, hasMaskedTexts, failure: '' });
+    set({ lesson: markdownDraft(source, kept.lesson.id), isWriting: false, repeated, failure: '' });
     if (kept.isWanted) storeLesson();
   } catch (error) {
     if (isWanted()) set({ lesson: null, isWriting: false, failure: messageOf(error) });

@@ -1,31 +1,53 @@
-/** Replaces the cluster's private values in the texts that the teacher can type. The worker has masked all the rest. */
+/** Finds the cluster's private values in the texts that the teacher can type. The worker has masked all the rest. */
 
 import type { Draft } from '../../../course/keep/draft.ts';
-import type { KeptValues } from '../../../protocol/import.ts';
+import type { KeptValues, SharedItem } from '../../../protocol/import.ts';
 import type { Lecture } from '../../../protocol/kept-lecture.ts';
-import { maskPrivateValues } from '../../actions/mask-private-values.ts';
+import { publishedTexts } from '../../state/published-texts.ts';
+import { call } from '../../state/worker-client.ts';
+
+/** By the id of a private value that the teacher's words repeat: true if it stays there, and false for its placeholder. */
+export type WordChoices = Readonly<Record<string, boolean>>;
+
+export interface MaskedDraft {
+  draft: Draft;
+  /** The private values that the words repeat. */
+  repeated: readonly SharedItem[];
+}
 
 /** The ids of the values that the teacher has let into the lesson. */
 export const includedIn = ({ contents = [] }: Lecture): string[] =>
   contents.flatMap(({ id, is }) => (is === 'kept' ? id : []));
 
-export async function maskedDraft(lecture: Lecture, draft: Draft, privateValues: KeptValues): Promise<Draft> {
-  if (privateValues === true) return draft;
-  const texts = draft.chapters.map(({ title, words, prediction }) => [
-    title,
-    words,
-    prediction.question,
-    ...(prediction.wrong ?? []),
-  ]);
-  // A value that the teacher has let into the commands must read the same in the words.
-  const [[title = ''] = [], ...masked] = await maskPrivateValues(
-    [[draft.title], ...texts],
-    'export',
-    includedIn(lecture),
+/** A value about which the teacher has not decided is replaced, because the lesson is stored meanwhile. */
+export async function maskedDraft(
+  lecture: Lecture,
+  draft: Draft,
+  privateValues: KeptValues,
+  choices: WordChoices,
+): Promise<MaskedDraft> {
+  if (privateValues === true) return { draft, repeated: [] };
+  const texts = draft.chapters.map(({ isTicked, title, words, prediction }) =>
+    isTicked ? [title, words, prediction.question, ...(prediction.wrong ?? [])] : [],
   );
+  // A value that the teacher has let into the commands must read the same in the words.
+  const mask = (staying: readonly string[]) =>
+    call({
+      call: 'mask',
+      value: [[draft.title], ...texts],
+      as: 'words',
+      included: [...includedIn(lecture), ...staying],
+      published: publishedTexts(),
+    });
+  const staying = Object.keys(choices).filter((id) => choices[id]);
+  const whole = await mask([]);
+  const chosen = staying.length > 0 ? await mask(staying) : whole;
+  // A value that stays may hold another, as a URL does its password.
+  const repeated = new Map([whole, chosen].flatMap((one) => one.repeated!).map((item) => [item.id, item]));
+  const [[title = ''] = [], ...masked] = chosen.value as string[][];
   const chapters = draft.chapters.map((chapter, index) => {
     const [title = '', words = '', question = '', ...wrong] = masked[index]!;
     return { ...chapter, title, words, prediction: { question, ...(chapter.prediction.wrong && { wrong }) } };
   });
-  return { title, chapters };
+  return { draft: { title, chapters }, repeated: [...repeated.values()] };
 }

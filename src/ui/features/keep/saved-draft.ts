@@ -14,6 +14,8 @@ const draftSchema = v.object({
   /** The id of the chapter that is shown. */
   selected: v.string(),
   privateValues: v.union([v.boolean(), v.literal('needed'), v.array(v.string())]),
+  /** See `WordChoices`. */
+  wordChoices: v.optional(v.record(v.string(), v.boolean()), {}),
   /** Its entry under Your lessons. `lecture` is a hash of the chapters, and `source` one of the text last stored. */
   lesson: v.nullable(
     v.object({ id: v.string(), fileId: v.string(), lecture: v.number(), source: v.nullable(v.number()) }),
