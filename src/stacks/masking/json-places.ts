@@ -6,6 +6,7 @@ import { isRecord } from '../../protocol/is-record.ts';
 import * as known from './known-fields.ts';
 import { successfulLines } from './line-outcomes.ts';
 import { missingNamesIn } from './missing-names.ts';
+import { isNumberField } from './number-fields.ts';
 import {
   INPUT,
   loginPlace,
@@ -85,9 +86,20 @@ class Walk {
     if (known.BY_NAME.has(key)) return mapValues(fields, (part) => this.any(part, 'entries', fields, around));
     if (known.ECHOES.has(key)) return this.#all(value, { kind: 'echo' });
     if (!known.PLAIN_FIELDS.has(key) && !this.#reading.isProse) return this.#all(value, unclassified(key));
-    const inside = surroundingsOf(fields, key, key === 'body' && around.path ? { ...around, isBody: true } : around);
+    const isBody = key === 'body' && around.path !== '';
+    const inside = surroundingsOf(fields, key, isBody ? { ...around, isBody } : around);
     const mapped = mapValues(fields, (part, name) => this.any(part, name, fields, inside));
+    if (isBody) return this.#numbers(mapped, key);
     return key === 'query' ? { ...mapped, ...this.#queriedImage(fields) } : mapped;
+  }
+
+  /** A client sends 0 for each field that it has not set, also for those that the simulated daemon lacks. */
+  #numbers(value: unknown, key: string): unknown {
+    if (Array.isArray(value)) return value.map((item) => this.#numbers(item, key));
+    if (isRecord(value)) return mapValues(value, (part, name) => this.#numbers(part, name));
+    if (typeof value !== 'number' || value === 0 || isNumberField(key)) return value;
+    const masked = this.#rewrite(String(value), unclassified(key));
+    return masked === String(value) ? value : masked;
   }
 
   #keysAsNames(fields: Fields): Fields {

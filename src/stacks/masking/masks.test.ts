@@ -185,3 +185,22 @@ test("a sheet's correction is a line or a file", () => {
 test('work that was shared before gets new placeholders for new values', () => {
   expect(masked({ Env: ['A=otter', 'B=placeholder1'] }).Env).toEqual(['A=placeholder2', 'B=placeholder1']);
 });
+
+test('a number in a request is a value, unless the Engine API has a number there', () => {
+  const body = (pin: unknown, other: unknown) => ({
+    Name: 'web',
+    Pin: pin,
+    Mine: { codes: [other] },
+    Labels: { a: pin },
+    Unused: 0,
+    Mode: { Replicated: { Replicas: 3 } },
+    EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 4711 }] },
+  });
+  const request = { method: 'POST', path: '/services/create' };
+  const { inputs } = masked({
+    inputs: [{ kind: 'request', at: 5, request: { ...request, body: body(4711, 83920174) } }],
+  });
+  expect(inputs).toEqual([
+    { kind: 'request', at: 5, request: { ...request, body: body('placeholder1', 'placeholder2') } },
+  ]);
+});
