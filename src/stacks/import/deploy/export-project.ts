@@ -1,6 +1,7 @@
 /** Prepares a folder for a real swarm: its files, and a page with the steps from bare hosts to a deployment. */
 import { t } from '@lingui/core/macro';
 import type { StackFile } from '../../../cli/compose/stack-file.ts';
+import { acceptedConstraints } from '../../../docker/constraints.ts';
 import { freeName } from '../../../lib/free-name.ts';
 import type { ExportStep, ProjectExport } from '../../../protocol/project-plan.ts';
 import { editStack } from '../../edit/edit-stack.ts';
@@ -24,6 +25,7 @@ export function exportProject(folder: Folder, simulated: readonly string[]): Pro
   const edits = shares.map(({ volume, options }) => ({ path: ['volumes', volume, 'driver_opts', 'o'], set: options }));
   // A file that cannot be edited keeps the address, and its line is listed.
   const files = { ...given, ...(edits.length > 0 && editStack(given, stackFiles, edits)) };
+  for (const file of stackFiles) files[file] = withNodeLabels(files[file]!, simulated);
   const steps = [
     {
       text: t`Make a swarm, unless you have one. Run this on the first host, with its address for ADDRESS. It prints a \`docker swarm join\` command to run on each other host. Between the hosts, open the ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp.`,
@@ -33,6 +35,7 @@ export function exportProject(folder: Folder, simulated: readonly string[]): Pro
       text: t`The swarm survives the loss of a manager only if it has three. For two of the hosts, take the command that this prints:`,
       commands: ['docker swarm join-token manager'],
     },
+    ...labelSteps(stackIn({ ...folder, files: new Map(Object.entries(files)) })?.stack ?? null),
     ...storageSteps(shares.map(({ directory }) => directory)),
     ...externalSteps(stack),
     ...placeSteps(files, stackFiles, simulated),
@@ -67,6 +70,23 @@ function sharesOf(
     const variable = `addr=\${${SERVER}:-${address}}`;
     return { volume, directory: device.replace(/^.*?:/, ''), options: options.replace(`addr=${address}`, variable) };
   });
+}
+
+/** A real swarm has no node of that name, so a label of that name takes its place. */
+const withNodeLabels = (text: string, simulated: readonly string[]): string =>
+  text.replace(/\bnode\.hostname( *[=!]= *)([\w.-]+)/gi, (constraint, operator: string, node: string) =>
+    simulated.includes(node.toLowerCase()) ? `node.labels.${node.toLowerCase()}${operator}true` : constraint,
+  );
+
+function labelSteps(stack: StackFile | null): ExportStep[] {
+  const labels = [...(stack?.services.values() ?? [])]
+    .flatMap(({ deploy }) => acceptedConstraints(deploy?.placement?.constraints ?? []))
+    .flatMap(({ key, value }) =>
+      /^node\.labels\./i.test(key) ? `${key.replace(/^node\.labels\./i, '')}=${value}` : [],
+    );
+  const commands = [...new Set(labels)].map((label) => `docker node update --label-add ${quoted(label)} NODE`);
+  const text = t`The stack file chooses nodes by their labels. On a manager, put in for NODE a name from \`docker node ls\`. A label that pins a database must be on exactly one node.`;
+  return commands.length > 0 ? [{ text, commands }] : [];
 }
 
 function storageSteps(directories: readonly string[]): ExportStep[] {

@@ -62,20 +62,32 @@ test('a stack file alone is only deployed, under the name that it has got, and a
   expect(await user.plan()).toEqual({ commands: ['cd ~/site', 'docker stack deploy -c stack.yml live'] });
 });
 
-test('the export has the commands for real hosts, and names the lines that only fit the simulation', async () => {
+test('the export has the commands for real hosts, and pins to a label in place of a simulated node', async () => {
   const user = await projectUser('my-app', '/notes');
   const pinned = notesFiles['notes/stack.yml'].replace(
     'replicas: 1',
-    'placement: { constraints: [node.hostname == node3] }',
+    'placement: { constraints: [node.hostname == node3, "node.hostname!=node1", node.labels.disk==ssd] }',
   );
   await user.write({ 'stack.yml': pinned, 'DEPLOY.md': 'mine' });
   const { files, steps } = (await user.exported()).project;
-  expect(files).toMatchObject({ 'stack.yml': pinned, 'DEPLOY.md': 'mine' });
+  const labelled = pinned
+    .replace('node.hostname == node3', 'node.labels.node3 == true')
+    .replace('node.hostname!=node1', 'node.labels.node1!=true');
+  expect(files).toMatchObject({ 'stack.yml': labelled, 'DEPLOY.md': 'mine' });
   expect(steps.flatMap(({ commands = [] }) => commands.map((command) => command.split(' ')[1])).join(' ')).toBe(
-    'swarm swarm service build push stack',
+    'swarm swarm node node node service build push stack',
   );
-  expect(files['DEPLOY2.md']).toContain('- stack.yml:10: `placement');
-  expect(files['DEPLOY2.md']).not.toContain('NFS');
+  expect(files['DEPLOY2.md']).not.toMatch(/NFS|machines of the simulation/);
+
+  await user.write({ 'stack.yml': labelled });
+  expect((await user.exported()).project.steps).toEqual(steps);
+  const labels = steps.flatMap(({ commands = [] }) => commands).filter((command) => command.includes('--label-add'));
+  for (const command of labels) await user.run(command.replace('NODE', command.includes('node1') ? 'node1' : 'node2'));
+  await user.deploy();
+  expect(await user.run('docker service ps --format {{.Node}} notes_app')).toBe('node2');
+
+  await user.write({ 'stack.yml': `${labelled}x-backup: node2\n` });
+  expect((await user.exported()).project.files['DEPLOY2.md']).toMatch(/- stack.yml:\d+: `x-backup/);
 });
 
 test.each([
