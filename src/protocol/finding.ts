@@ -725,7 +725,7 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
   'image-rebuilt': { image: string; node: string; isRetried: boolean };
   'update-drops-requests': Record<never, never>;
   /** `count` is the number of data folders. It is 1 if all tasks use the same one. */
-  'separate-databases': { count: number };
+  'separate-databases': { count: number; corrupts?: true };
   /** The subject is the last of `services` to have got the name. */
   'name-shared': { name: string; network: string; services: string[] };
   /** The subject is the container's node. `container` is its ID. */

@@ -40,6 +40,8 @@ const INIT_DIRECTORY = '/docker-entrypoint-initdb.d';
 /** Scripts edit these files of PostgreSQL's data directory. */
 const CONFIG_FILES = ['postgresql.conf', 'pg_hba.conf'];
 const CONFIG_NOTE = `swarmscope: ${CONFIG_FILES.join(' and ')} are not read, so changes to them have no effect.`;
+const SECOND_SERVER =
+  "swarmscope: another PostgreSQL server is running on this data folder, and its lock does not reach this container. Here each overwrites the other's rows. Real servers also corrupt the files, and may never start again.";
 const CONFIG_TEXT = `# ${CONFIG_NOTE}\n`;
 /** The timer that continues the start. */
 const CONTINUE = 'ready';
@@ -62,7 +64,7 @@ export function database(kind: DatabaseImage, initShell: Program): Program<Datab
       }
       return begin(context, kind, argv, 0);
     },
-    locks: (state) => (kind === MYSQL && !state?.waiting ? state?.file : undefined),
+    locks: (state) => (state?.waiting ? undefined : state?.file),
     holds: (state) =>
       state?.data.tables.length && !state.waiting ? { unit: 'row', count: countsOf(state.data).row } : undefined,
     records: (state) =>
@@ -175,6 +177,8 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
     // The server upgrades older data, which the older release then refuses.
     data.version = kind.version(context);
   }
+  if (kind === POSTGRES && !context.earlier.includes('standInCode') && context.isLocked?.(file))
+    context.log('stderr', SECOND_SERVER);
   // Like the real servers, it refuses to initialize a directory that holds other files.
   const hasOtherFiles = context.files
     .list(directory)

@@ -42,6 +42,19 @@ testSentences([
     says: /^The tasks of db are separate servers on one data folder/,
   },
   {
+    name: 'two tasks of PostgreSQL share an NFS volume',
+    moves: [
+      "node3: mkdir /srv/db && exportfs -o rw,no_root_squash '*:/srv/db'",
+      create(`-e POSTGRES_PASSWORD=x --mount src=data,dst=/var/lib/postgresql/data,${NFS} postgres:17`),
+      'wait 25',
+      docker('service scale -d db=2'),
+      'wait 25',
+      docker("service logs db 2>&1 | grep -q 'another PostgreSQL server'"),
+      'wait 60',
+    ],
+    says: /^The tasks of db are separate servers on one data folder.*rows get lost/s,
+  },
+  {
     name: 'further tasks of MySQL wait for its lock, and never become healthy',
     start: 'blog',
     moves: ['visitors 4', 'wait 20', docker('service scale -d blogstack_db=3'), 'wait 20'],

@@ -16,10 +16,13 @@ export const separateDatabases = serviceRule<'separate-databases'>((service, sit
   const tasks = records.flatMap(({ id }) => situation.tasks.get(id) ?? []).filter(situation.runs);
   if (tasks.length < 2) return null;
   const hosts = tasks.map(({ machine }) => situation.machineNamed(machine));
+  const count = countDataSets(service, folder, hosts);
+  // Other servers lock their files, or replace them whole.
+  const corrupts = count === 1 && /postg/i.test(`${folder} ${service.image}`);
   return {
-    severity: 'note',
+    severity: corrupts ? 'problem' : 'note',
     // It dates from the latest added replica (`opensSlot`), and not from a task that only replaces another.
     since: latest([history.created, ...records.map(({ opensSlot, running }) => (opensSlot ? running : null))]),
-    figures: { count: countDataSets(service, folder, hosts) },
+    figures: { count, ...(corrupts && { corrupts }) },
   };
 });

@@ -4,12 +4,14 @@ import type { FindingTextBuilder } from '../../words/findings/words.ts';
 
 export const words: FindingTextBuilder<'separate-databases'> = ({
   subject: { name: service },
-  figures: { count },
+  figures: { count, corrupts },
 }) => ({
   ...(count === 1
     ? {
         symptom: t`The tasks of ${service} are separate servers on one data folder.`,
-        cause: t`They can overwrite each other's data.`,
+        cause: corrupts
+          ? t`PostgreSQL does not notice, so rows get lost and the files become corrupt.`
+          : t`They can overwrite each other's data.`,
         details: t`A server that locks its files, as MySQL does, fails to start instead.`,
       }
     : {

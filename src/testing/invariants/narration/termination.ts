@@ -37,8 +37,8 @@ function mayLinger(finding: Finding, { truth, trace, findings }: Observation): b
     0,
     ...[...truth.cluster.fabric.state.connections.values()].map(({ lastFailure }) => lastFailure?.at ?? 0),
   );
-  // A program can report errors or be overloaded in a healthy cluster.
-  if (finding.code === 'server-errors' || isBehind(finding)) return true;
+  // A program can report errors, be overloaded or share its files in a healthy cluster.
+  if (finding.code === 'server-errors' || finding.code === 'separate-databases' || isBehind(finding)) return true;
   if (finding.code === 'requests-failing')
     return (
       truth.now - lastFailure < REQUESTS_FORGOTTEN ||
