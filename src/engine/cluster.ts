@@ -233,7 +233,8 @@ export class Cluster {
     const kernel = new Kernel(kernelState);
     if (decisions) kernel.steer(decisions);
     for (const { name } of start.hosts) state.machines.push(initialMachine(name, kernel));
-    const registry = { ...initialRegistry(), ...(start.standIns && { standIns: start.standIns }) };
+    const { standIns, privateImages } = start;
+    const registry = { ...initialRegistry(), ...(standIns && { standIns }), ...(privateImages && { privateImages }) };
     for (const { runtime } of state.machines) runtime.registry = registry;
     for (const reference of (start.provisions?.images ?? []).flatMap((image) => parseReference(image) ?? []))
       for (const { runtime } of state.machines)

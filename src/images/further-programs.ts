@@ -19,6 +19,7 @@ import { demoWebapp } from './examples/demo-webapp.ts';
 import { hitCounter } from './examples/hit-counter.ts';
 import { visualizer } from './examples/visualizer.ts';
 import { result, vote, worker } from './examples/voting-app.ts';
+import { executeNote } from './execute-note.ts';
 import { launching } from './launch.ts';
 import { node } from './node/node-program.ts';
 import { installPackages } from './node/packages.ts';
@@ -83,6 +84,6 @@ const PROGRAMS: readonly Program[] = [
 
 addPrograms(PROGRAMS, isExecutable, unreplicatedDataOf, {
   runStep: runBuildStep,
-  standInNote,
+  buildNotes: (context) => (executeNote(context.image) ?? '') + (standInNote(context) ?? ''),
   knowsFile: (image, path) => new BuildKnowledge(image).knowsFile(path),
 });

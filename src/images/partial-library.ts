@@ -61,7 +61,7 @@ export const imageLibrary: ImageLibrary = {
   },
   runStep: (...step) => loadedBuilder().runStep(...step),
   knowsFile: (image, path) => loadedBuilder().knowsFile(image, path),
-  standInNote: (context) => loadedBuilder().standInNote(context),
+  buildNotes: (context) => loadedBuilder().buildNotes(context),
   get buildProgram() {
     return programNamed('script');
   },

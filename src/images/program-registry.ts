@@ -6,7 +6,7 @@ import type { ImageLibrary } from '../engine/runtime/image-library.ts';
 import type { Program } from '../engine/runtime/program.ts';
 import { nginx } from './proxies/nginx/nginx.ts';
 
-type Builder = Pick<ImageLibrary, 'runStep' | 'knowsFile' | 'standInNote'>;
+type Builder = Pick<ImageLibrary, 'runStep' | 'knowsFile' | 'buildNotes'>;
 
 const programs = new Map<string, Program>([[nginx.name, nginx as Program]]);
 let shellHas: ((path: string) => boolean) | null = null;

@@ -192,6 +192,8 @@ export const startSchema = v.pipe(
     files: optional(stringRecord),
     /** The only images outside the catalogue that a registry has before any is pushed. Absent: all, as stand-ins. */
     standIns: optional(list(text)),
+    /** A made-up name without a `/` pulls a stand-in, as in a lesson or the copy of a real swarm. Absent: it fails. */
+    privateImages: optional(flag),
     provisions: optional(provisions),
     /** Present if it was made for an imported stack. */
     imported: optional(v.custom<ImportedStack>((value) => v.is(importedFields, value))),

@@ -81,8 +81,8 @@ export interface ImageLibrary {
   runStep(context: ProgramContext & { image: Image }, argv: readonly string[], hasMounts: boolean): StepOutcome;
   /** Returns true if a real image has, or lacks, the file at this path just as this one does. */
   knowsFile(image: Image, path: string): boolean;
-  /** Returns the lines with which a build says that a stand-in will play its image, or null. */
-  standInNote(context: ProgramContext & { image: Image }): string | null;
+  /** Returns the lines that end a build, on what the simulation of its image leaves out. */
+  buildNotes(context: ProgramContext & { image: Image }): string;
   /** Runs a `RUN` step under the earlier rule `lenientBuilds`. */
   readonly buildProgram: Program;
   /** Returns the memory that a main process needs, or 0. Without `main`, it assumes that the image's server runs. */

@@ -151,7 +151,7 @@ export class ImageStore {
   }
 
   hasRepository(repository: string): boolean {
-    return hasRepository(this.host.library, this.state.registry, repository);
+    return hasRepository(this.host.library, this.state.registry, repository, this.kernel.earlier);
   }
 
   /** The platforms that the registry has for a reference. `image` is what it resolves to. */

@@ -77,6 +77,8 @@ export interface Registry {
   own: Record<string, true>;
   /** A build has begun on some machine. See `isUnbuilt`. */
   hasBuilds?: true;
+  /** See `Start.privateImages`. */
+  privateImages?: boolean;
   /** The only images outside the catalogue that are published. A name without a tag has all tags. Absent: any. */
   standIns?: readonly string[];
   /** Tasks that failed in the swarm that this one is a copy of, with the behaviour labels that make them fail here. */
@@ -117,18 +119,21 @@ export function findInRegistry(
   if (pushed) return asPulled(pushed, reference);
   // A service that was pinned before the name became someone's own keeps its image.
   const isOwn =
-    (Object.hasOwn(registry.own, name) || isUnbuilt(library, registry, repository)) && digest !== digestOf(reference);
+    (Object.hasOwn(registry.own, name) || isUnbuilt(library, registry, repository, earlier)) &&
+    digest !== digestOf(reference);
   const isPublished =
     library.isPublished(reference, earlier) && isOffered(library, registry, repository, reference.tag);
   return isPublished && !isOwn && !CLUSTER_REGISTRY.test(repository) ? imageOf(library, reference) : null;
 }
 
 /**
- * Returns true for a name that only the user's own build could provide. Simplified: until the first build, such a name is a
- * stand-in for a private image.
+ * Returns true for a name that only the user's own build could provide. Simplified: in a scenario with `privateImages`, such
+ * a name is a stand-in until the first build.
  */
-function isUnbuilt(library: ImageLibrary, { hasBuilds, standIns }: Registry, repository: string): boolean {
-  return hasBuilds === true && !standIns && !library.mayBePublic(repository);
+function isUnbuilt(library: ImageLibrary, registry: Registry, repository: string, earlier: EarlierRules): boolean {
+  const { hasBuilds, privateImages, standIns } = registry;
+  const isAssumed = !hasBuilds && (privateImages || earlier.includes('standInCode'));
+  return !isAssumed && !standIns && !library.mayBePublic(repository);
 }
 
 /**
@@ -146,11 +151,16 @@ function isOffered(library: ImageLibrary, { standIns }: Registry, repository: st
 }
 
 /** Returns false if a registry says that there is no such repository, rather than no such tag. */
-export function hasRepository(library: ImageLibrary, registry: Registry, repository: string): boolean {
+export function hasRepository(
+  library: ImageLibrary,
+  registry: Registry,
+  repository: string,
+  earlier: EarlierRules,
+): boolean {
   const { own, pushed } = registry;
   const isIn = (names: object): boolean => Object.keys(names).some((name) => name.startsWith(`${repository}:`));
   if (isIn(pushed) || CLUSTER_REGISTRY.test(repository)) return true;
-  if (isUnbuilt(library, registry, repository)) return false;
+  if (isUnbuilt(library, registry, repository, earlier)) return false;
   return library.isPublished({ repository, tag: 'latest' }) && isOffered(library, registry, repository) && !isIn(own);
 }
 

@@ -33,6 +33,8 @@ const INQUIRES =
 /** Commands that are not simulated, but add no program and no file outside the system's directories. */
 const ONLY_REFRESHES = /^(apk|apt|apt-get)( -\S+)* (update|clean)( -\S+)*$/;
 
+const RUNS_TESTS = /^((p?npm|yarn)( run)? test|node (.* )?--test|(npx )?(jest|mocha|vitest))\b/;
+
 const NEVER_ENDS =
   'swarmscope: this step never ends, so a real build would hang here. Start a server with CMD, not with RUN.\n';
 
@@ -78,6 +80,8 @@ class BuildStep {
   private readonly shellName: string;
   private readonly output: StepOutcome['output'][number][] = [];
   private readonly assumed = new Set<string>();
+  /** What a real build may do differently, besides the commands that are `assumed`. */
+  private readonly notes = new Set<string>();
   private effects = noEffects();
   private status: number | null = null;
   /** True once a guess may have steered the script. */
@@ -101,6 +105,7 @@ class BuildStep {
       this.knowledge.forget([]);
     }
     const { output, isUnsure } = this;
+    for (const note of this.notes) output.push({ stream: 'stdout', text: `swarmscope: ${note}\n` });
     const status = isUnsure ? 0 : (this.status ?? 0);
     const hasRunCode = this.hasRunCode && this.assumed.size === 0;
     return { status, output, assumed: [...this.assumed], isExact: !this.knowledge.hasForgotten, hasRunCode };
@@ -187,7 +192,9 @@ class BuildStep {
           if (outer.earlier.includes('standInCode')) return 'skipped';
           const error =
             npmFailure(outer, words, (path) => knowledge.knowsProjectFile(outer.files.realPath(path)), commands) ??
-            installPackages({ files: outer.files, config: { env, mounts: [] } }, words);
+            installPackages({ files: outer.files, config: { env, mounts: [] } }, words, (names) =>
+              this.notes.add(`not simulated, and assumed to exist: the packages ${names.join(', ')}.`),
+            );
           const named = installationOf(words)?.named;
           const hasPackages = named !== undefined && (named.length > 0 || outer.files.stat('package.json') !== null);
           const fails = error !== null && !this.isUnsure && !this.effects.steers;
@@ -210,7 +217,11 @@ class BuildStep {
     const run = runInBuild(place, words);
     const isCertain = this.assumed.size === 0 && !this.hasMounts && !mayExist(place, '/');
     const isLimited = state.frames.some(({ deadline }) => deadline !== undefined);
-    if (!run || (run.code !== 0 && !isCertain) || (run.code === null && isLimited)) return;
+    if (!run || (run.code !== 0 && !isCertain) || (run.code === null && isLimited)) {
+      if (RUNS_TESTS.test(words.join(' ')))
+        this.notes.add('these tests have not run as they would on Docker, so a real build may fail here.');
+      return;
+    }
     this.hasRunCode = true;
     for (const { stream, text } of run.output) write(context, state, stream, text);
     this.effects = { ...noEffects(), words, output };

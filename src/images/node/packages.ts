@@ -5,6 +5,7 @@
 import { type ContainerFiles, parentOf } from '../../engine/runtime/container-files.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
+import { isOneEditApart } from '../../lib/spelling-suggestions.ts';
 import { isRecord } from '../../protocol/is-record.ts';
 import { baseName } from '../catalogue/image-tools.ts';
 import { jsonObject } from '../servers/http-server.ts';
@@ -58,8 +59,31 @@ export function installationOf(words: readonly string[]): { args: string[]; name
   return { args, named };
 }
 
-/** Carries out a command if it installs local packages. Returns the error with which a real one would fail. */
-export function installPackages({ files, config }: Omit<Place, 'image'>, words: readonly string[]): string | null {
+/** Real packages whose names are one edit away from a simulated one. */
+const LOOKALIKES = /^(dotenvx|mysql)$/;
+/** Shorter names have many such neighbours. */
+const SHORTEST_MISTYPED = 5;
+
+/** Simplified: a name that is one edit away from a simulated package does not exist. */
+function typoIn(names: readonly string[]): string | null {
+  const known = Object.keys(LATEST_MAJOR).filter(({ length }) => length >= SHORTEST_MISTYPED);
+  for (const name of names.filter((one) => !LOOKALIKES.test(one))) {
+    const meant = known.find((one) => isOneEditApart(name, one));
+    if (meant)
+      return `swarmscope: ${name} looks like a typo of ${meant}, so this step fails. A real npm fails too, or installs a stranger's package.\n`;
+  }
+  return null;
+}
+
+/**
+ * Carries out a command if it installs local packages. Returns the error with which a real one would fail. `onUnknown` gets
+ * the packages of which the simulator cannot tell whether they exist.
+ */
+export function installPackages(
+  { files, config }: Omit<Place, 'image'>,
+  words: readonly string[],
+  onUnknown?: (names: readonly string[]) => void,
+): string | null {
   const installation = installationOf(words);
   if (!installation) return null;
   const { args, named } = installation;
@@ -79,6 +103,13 @@ export function installPackages({ files, config }: Omit<Place, 'image'>, words: 
     if (Number(/^[~^]?(\d+)[.\dx]*$/.exec(range)?.[1]) > latest)
       return `npm error code ETARGET\nnpm error notarget No matching version found for ${name}@${range}.\nswarmscope: the latest major version that the simulator knows is ${latest}.\n`;
   }
+  // A range with a colon or a slash is an alias, a path or a repository, so the registry is not asked for the name.
+  const unknown = Object.entries<string>(wanted).flatMap(([name, range]) =>
+    NAME.test(name) && !/[:/]/.test(range) && !Object.hasOwn(LATEST_MAJOR, name) ? name : [],
+  );
+  const typo = typoIn(unknown);
+  if (typo) return typo;
+  if (unknown.length > 0) onUnknown?.(unknown);
   for (const [name, version] of Object.entries(withDependencies(wanted))) {
     if (!NAME.test(name)) continue;
     files.makeFolder(`${folder}/node_modules/${name}`, true);

@@ -12,6 +12,7 @@ import { mayExist } from './missing-files.ts';
 import { installationOf, installedVersion, manifestIn, type Place, textsOf } from './packages.ts';
 import { lacksProgram, mayHavePackagePrograms, mountsProject, unknownNpmCommand } from './start-errors.ts';
 import { hasSyntaxError } from './syntax-check.ts';
+import { testFilesOf } from './test-files.ts';
 
 const INIT = /^(tini|dumb-init)$/;
 const NPM_SCRIPT =
@@ -98,6 +99,12 @@ function stepsOf(
   // Simplified: an `ENTRYPOINT` that is absent also exits so, where Docker refuses to start it.
   if (!isSource && isAbsent) return [{ fails: `sh: ${path}: not found\n`, code: 127 }];
   if (!isSource && !/^node(js)?$/.test(name)) return unknown;
+  if (!isSource && args[0] === '--test') {
+    const tests = testFilesOf(place.files, args.slice(1));
+    if (!tests || (tests.length === 0 && mayExist(place, '/'))) return unknown;
+    const steps = tests.map((file) => stepsOf(place, [path, file], env, depth));
+    return steps.find((one) => !Array.isArray(one)) ?? (steps as PlanStep[][]).flat();
+  }
   const command = nodeCommandOf(isSource ? argv : args, (file) => place.files.resolve(file));
   if (!command) return unknown;
   const obstacle = command.options.includes('--check') ? null : obstacleTo(place, command);

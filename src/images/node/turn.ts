@@ -170,6 +170,12 @@ export class Turn {
         run,
         'a step of the build was not simulated, and may have made the missing file. So your code may be right.',
       );
+    if (kept.includes('Maximum call stack size exceeded'))
+      note(
+        context,
+        run,
+        'the simulator has room for about 650 nested calls, and real Node.js for about 10,000. So unless the recursion is endless, your code may be right.',
+      );
     if (kept.length < text.length)
       note(context, run, 'this program prints too fast for the simulator, which drops some of its output.');
   }

@@ -83,6 +83,7 @@ export function scenarioFromDocker(objects: DockerObjects): SwarmCopy {
       workers: kept.length - managersKept,
       services: [],
       requests,
+      privateImages: true,
     },
   };
 }

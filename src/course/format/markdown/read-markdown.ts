@@ -97,7 +97,12 @@ function readAttempt(
     ...(settings.id && { fileId: settings.id }),
     title,
     about,
-    start: { ...start, ...(Object.keys(files).length > 0 && { files }), ...(images && { standIns: images }) },
+    start: {
+      ...start,
+      ...(Object.keys(files).length > 0 && { files }),
+      // An author may make up the name of an image. A kept lecture must fail where its class did.
+      ...(images ? { standIns: images } : !recording && { privateImages: true }),
+    },
     ...(minutes !== undefined && { minutes }),
     ...(moment !== undefined && { moment }),
     ...(view && { view }),

@@ -318,7 +318,7 @@ function finish(daemon: Daemon, call: Call, build: Build): void {
     daemon.event({ type: 'image', action: 'tag', id: image.id, attributes: { name } });
   }
   const isSilent = build.isQuiet || build.isEarlier;
-  const note = !isSilent && runtime.library.standInNote(contextOf(placeOf(daemon, image, {}), { ...image.files }));
+  const note = !isSilent && runtime.library.buildNotes(contextOf(placeOf(daemon, image, {}), { ...image.files }));
   if (note) writeOutput(daemon, call, note);
   daemon.endStream(call);
 }

@@ -43,6 +43,13 @@ describe('a part that we lack', () => {
   });
 });
 
+it('names the depth of recursion as a limit of the simulator', async () => {
+  const screen = await node('const sum = (n) => n && n + sum(n - 1);\nconsole.log(sum(5000));');
+  expect(screen.replaceAll('\n', '')).toMatch(
+    /RangeError.*swarmscope: the simulator has room for about 650 nested calls/,
+  );
+});
+
 it('prints the file and line of an uncaught error', async () => {
   expect(await node('const user = {};\nfunction greet() {\n  user.name.length;\n}\ngreet();')).toMatch(
     /^\/app\/app.js:3\n {2}user.name.length;\n +\^\n\nTypeError: .*\n {4}at greet \(\/app\/app.js:3:\d+\)\n {4}at \/app\/app.js:5:1/,

@@ -28,6 +28,7 @@ export const BUILT_IN: Readonly<Record<string, string>> = {
   stream: './modules/stream.ts',
   'stream/promises': './modules/stream-promises.ts',
   string_decoder: 'string_decoder/lib/string_decoder.js',
+  test: './modules/node-test.ts',
   timers: './modules/timers.ts',
   'timers/promises': './modules/timers-promises.ts',
   tty: './modules/tty.ts',
