@@ -1,5 +1,5 @@
 /** Keeps the clients' reports for the diagnosis. The simulation reads only `dependsOn`, to wire stand-ins. */
-import type { CommandReport, CommandsView, Reported } from '../protocol/command-report.ts';
+import { type CommandReport, type CommandsView, LISTS, type Reported } from '../protocol/command-report.ts';
 import type { Machine } from './machine.ts';
 import { familiarName, parseReference } from './runtime/registry.ts';
 
@@ -16,7 +16,11 @@ export function withReport(
 ): CommandsView {
   switch (report.is) {
     case 'ended': {
-      const { command, error } = report;
+      const { command } = report;
+      // Without any container, an empty list needs no explanation, and so no place in the recording.
+      const isEmptyList = report.error?.hadNoEffect && LISTS.test(command);
+      const error =
+        isEmptyList && machines.every(({ runtime }) => runtime.state.containers.size === 0) ? null : report.error;
       return error || log.failed ? { ...log, failed: error && { ...error, ...reported, command } } : log;
     }
     case 'waiting': {
@@ -28,7 +32,10 @@ export function withReport(
     case 'deployed': {
       const names = new Set(report.services.map(({ name }) => name));
       const added = report.services
-        .filter(({ dependsOn, variables, addresses }) => dependsOn.length + variables.length + addresses.length > 0)
+        .filter(
+          ({ dependsOn, variables, addresses, containerName }) =>
+            containerName || dependsOn.length + variables.length + addresses.length > 0,
+        )
         .map((service) => ({ ...service, ...reported }));
       const { file } = report;
       return replaced(

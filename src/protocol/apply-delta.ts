@@ -72,7 +72,7 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
 
 function mergeNetwork(
   before: NetworkView,
-  { flows, loads, sample, failedSample, failedRequest, traces, requests, ...tables }: NetworkDelta,
+  { flows, loads, sample, failedSample, failedRequest, refusedLogins, traces, requests, ...tables }: NetworkDelta,
 ): NetworkView {
   const merged = Object.entries(tables).map(([name, changes]) => {
     const table = name as NetworkTable;
@@ -90,6 +90,7 @@ function mergeNetwork(
     ...(sample !== undefined && { sample: sample ?? undefined }),
     ...(failedSample !== undefined && { failedSample: failedSample ?? undefined }),
     ...(failedRequest !== undefined && { failedRequest: failedRequest ?? undefined }),
+    ...(refusedLogins !== undefined && { refusedLogins: refusedLogins ?? undefined }),
     ...(traces && { traces }),
     ...(requests && { requests }),
     ...Object.fromEntries(merged),

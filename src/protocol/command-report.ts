@@ -4,7 +4,9 @@
  * draws no random number. Only the diagnosis and the views read it, except that stand-ins (the generic programs that
  * replace unknown images) call the services in `dependsOn`.
  */
+
 import type { EventId, Micros } from './events.ts';
+import type { FileMismatch, ProgramMismatch } from './mismatch.ts';
 
 /** `command` has no arguments, as in `docker service create`. It is empty if the shell reports a whole line. */
 export type CommandReport =
@@ -32,6 +34,8 @@ export interface CommandError {
   /** The command has succeeded without doing anything. `message` is what it printed about that, and may be empty. */
   hadNoEffect?: true;
   misfit?: Misfit;
+  /** The line of a file, or the program, that was refused. */
+  mismatch?: FileMismatch | ProgramMismatch;
   /** The exit status of a whole line. */
   exit?: number;
 }
@@ -79,6 +83,8 @@ export interface Omissions {
   dependsOn: readonly string[];
   /** The keys that the command has warned of. Absent: none. */
   ignored?: readonly string[];
+  /** Its `container_name`, which DNS does not know. */
+  containerName?: string;
   /** Variables that are set in `.env`, but not in the shell. */
   variables: readonly string[];
   addresses: readonly { address: string; port: number }[];
@@ -147,6 +153,9 @@ export const NO_COMMANDS: CommandsView = { failed: null, waiting: [], deployed: 
 /** Returns true for a command, given without its arguments, that normally changes nothing. */
 export const onlyReads = (command: string): boolean =>
   / (ls|ps|inspect|logs|services|join-token|unlock-key)$/.test(command);
+
+/** The commands whose empty list may only mean that they look in another place than the user does. */
+export const LISTS = /^docker ((container |compose )?(ps|stats)|images|(container|compose|volume|image|service) ls)$/;
 
 /** Begins the last line in the log of a health check that has passed without being wholly simulated. */
 export const ASSUMED_CHECK = 'swarmscope: this check is assumed to pass';

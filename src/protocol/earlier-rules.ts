@@ -54,7 +54,8 @@ const ENDED_IN = {
    * subset. A stand-in listened on every port, and never called its own container. A build ran every stage, with one
    * set of variables, and copied missing files from a stage. Every host reached a registry by its port alone, and
    * the background clients called it. MySQL had no lock, read the data of any release, and refused a login in
-   * PostgreSQL's words. A database had every minor release.
+   * PostgreSQL's words. A database had every minor release. A server that was bound to the loopback answered on every
+   * address.
    */
   standInCode: 17,
   /** A real password hash accepted any password, and a container or service failed if its random name was taken. */

@@ -4,12 +4,21 @@
  */
 
 import type { Difference, Misfit } from './command-report.ts';
-import type { ContainerRefusal } from './connection-view.ts';
+import type { ContainerRefusal, Workload } from './connection-view.ts';
 import type { Decision } from './decision.ts';
 import type { SpecChanges } from './event-payloads.ts';
 import type { EventId, Micros } from './events.ts';
 import type { BlockedBy } from './firewall.ts';
 import type { DropDetail } from './hop-rules.ts';
+import type {
+  AddressMismatch,
+  FileMismatch,
+  LoginMismatch,
+  NameMismatch,
+  ProgramMismatch,
+  RefusedLogin,
+  ScopeMismatch,
+} from './mismatch.ts';
 import type { CallFailure } from './network-call.ts';
 import type { AddressOwners, DropReason } from './network-view.ts';
 import type { Outage, RaftBlock } from './reachability.ts';
@@ -96,6 +105,8 @@ export interface ExitFigures {
 export interface Unreached {
   unreached?: string;
   isReached?: true;
+  /** That request failed for a wrong name, address or port. */
+  mismatch?: NameMismatch | AddressMismatch;
 }
 
 /** The well-known reasons for which a command fails. */
@@ -138,6 +149,8 @@ export type Refusal =
   | 'empty-stack'
   | 'has-role'
   | 'nothing-to-prune'
+  | 'empty-list'
+  | 'swarm-object'
   | 'has-state'
   | 'no-project'
   | 'no-secret'
@@ -195,7 +208,7 @@ export interface ContainerAt {
 export type RequestEnd =
   | { is: 'answered'; status: number; server: string; log: string }
   | { is: 'name-outside' | 'name-apart' | 'name-without-tasks'; service: string }
-  | { is: 'name-unknown'; similar: string | null }
+  | { is: 'name-unknown'; similar: string | null; mismatch: NameMismatch }
   | { is: 'loopback' | 'default-bridge' }
   | { is: 'refused'; refusal: ContainerRefusal }
   | ({ is: 'unpublished'; node: string } & FindingFigures['port-not-published'])
@@ -260,6 +273,8 @@ interface Explaining {
 export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wait }> {
   /** `failsRequests`: it is why the service answers with errors. */
   'setting-decided': Explaining & { decision: Decision; failsRequests?: true };
+  /** The subject is the client's service, or else its host. */
+  'login-refused': Explaining & { mismatch: LoginMismatch; by: RefusedLogin['by']; server: Workload['kind'] };
   'swarm-unreadable': { cause: Exclude<StaleCause, 'lost-quorum'>; reason: string; manager: string; wasRead: boolean };
   /** `quorum` is null if no manager can tell the figures. `containers` is null on a watched swarm. */
   'quorum-lost': {
@@ -422,6 +437,8 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
     reason: DropReason | CallFailure;
     detail: DropDetail | null;
     refusal?: ContainerRefusal;
+    /** If the name was not found: those that would have been. */
+    mismatch?: NameMismatch;
     /** Those of `target`, if that is an address. */
     owners?: AddressOwners;
     /** The name is that of a running service on a network of the caller, and is not found all the same. */
@@ -685,6 +702,7 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
     isPartial?: true;
     /** `message` is the first line of the error. */
     misfit?: Misfit & { message: string };
+    mismatch?: FileMismatch | ProgramMismatch | ScopeMismatch;
   };
   /** `command` and `message` are empty if only the shell has reported it. */
   'command-failed': { command: string; message: string; exit: number | null };

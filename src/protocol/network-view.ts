@@ -8,6 +8,7 @@
 import type { ConnectionView, ContainerRefusal, HopEnd, RequestTraceView } from './connection-view.ts';
 import type { EventId, Micros } from './events.ts';
 import type { DropDetail, HopRule } from './hop-rules.ts';
+import type { RefusedLogin } from './mismatch.ts';
 import type { CallFailure, CallTarget } from './network-call.ts';
 import type { RushHour } from './rush-hour.ts';
 import type { WebRoute } from './web-route.ts';
@@ -380,6 +381,8 @@ export interface NetworkView {
   readonly failedSample?: FlowView | undefined;
   /** The user's latest request, if it failed. */
   readonly failedRequest?: FailedRequest | undefined;
+  /** The clients whose latest login was refused. Absent: none. */
+  readonly refusedLogins?: readonly RefusedLogin[] | undefined;
   /** The last few finished requests of each kind, oldest first. Absent: none yet. */
   readonly requests?: readonly RequestView[];
   readonly connections: readonly ConnectionView[];

@@ -677,6 +677,7 @@ export type NetworkDelta = { [Table in NetworkTable]?: RowChanges<NetworkView[Ta
     sample: FlowView | null;
     failedSample: FlowView | null;
     failedRequest: FailedRequest | null;
+    refusedLogins: NonNullable<NetworkView['refusedLogins']> | null;
   }
 >;
 

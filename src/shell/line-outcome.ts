@@ -1,4 +1,5 @@
 /** Reads from a command line's status and output how it has failed. Reports are shared, so they quote none of the user's text. */
+import { programMismatchIn } from '../docker/program-mismatch.ts';
 import { suggestSpellings } from '../lib/spelling-suggestions.ts';
 import type { CommandError } from '../protocol/command-report.ts';
 import type { OutputStream } from './process.ts';
@@ -39,6 +40,12 @@ export class LineOutcome {
     const word = /(\S+): command not found$/.exec(ending.at(-1) ?? '')?.[1] ?? '';
     const [form, another] = suggestSpellings(word, commands());
     const isTypo = form !== undefined && form !== word && another === undefined;
-    return { message, exit, ...(isTypo && { misfit: { is: 'command', word, form, isSimilar: true } }) };
+    const mismatch = programMismatchIn(this.#output);
+    return {
+      message,
+      exit,
+      ...(mismatch && { mismatch }),
+      ...(isTypo && { misfit: { is: 'command', word, form, isSimilar: true } }),
+    };
   }
 }

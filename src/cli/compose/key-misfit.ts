@@ -11,15 +11,17 @@ import type { Rule } from './validate.ts';
 import { type Mapping, valueAt } from './value.ts';
 
 /** Returns null if the loader's error is not about an unknown key or version. */
-export function keyMisfit(message: string, configs: readonly Mapping[]): Misfit | null {
+export function keyMisfit(
+  message: string,
+  configs: readonly Mapping[],
+  root = rulesFor(newestVersion)!,
+): Misfit | null {
   const version = /^unsupported Compose file version: (\S+)/.exec(message)?.[1];
   if (version) return { is: 'value', word: version, form: NEWEST };
   const [, field, word] = /^(\S+) Additional property (\S+) is not allowed/.exec(message) ?? [];
   if (!field || !word) return null;
-  const root = rulesFor(newestVersion)!;
   const path = field === '(root)' ? [] : field.split('.');
-  const rules = path.reduce((outer, key) => outer.flatMap((rule) => rulesUnder(rule, key)), [root]);
-  const keys = rules.flatMap(({ properties = {} }) => Object.keys(properties));
+  const keys = keysAt(root, path);
   // The newest schema allows the key here, so the file's version is too old.
   if (keys.includes(word)) return { is: 'newer-key', word, form: NEWEST };
   // A section that is indented too far is read as a service, and a service as a key of its neighbour.
@@ -40,6 +42,13 @@ const NEWEST = `version: "${newestVersion}"`;
 const MAX_CHOICES = 10;
 /** Stands in a path for a name that the user chooses, such as a service's. */
 const ANY_NAME = 'NAME';
+
+/** Returns the rules that may apply to the value at a path. */
+export const rulesAt = (root: Rule, path: readonly string[]): Rule[] =>
+  path.reduce((outer, key) => outer.flatMap((rule) => rulesUnder(rule, key)), [root]);
+
+export const keysAt = (root: Rule, path: readonly string[]): string[] =>
+  rulesAt(root, path).flatMap(({ properties = {} }) => Object.keys(properties));
 
 function rulesUnder({ properties = {}, patterns = [], items }: Rule, key: string): Rule[] {
   const rule = Object.hasOwn(properties, key)

@@ -23,13 +23,22 @@ export function omissionsOf(source: StackSource, { services }: StackFile): Map<s
   const configs = source.files.map(({ config }) => config);
   const warned = [...unsupportedProperties(configs), ...deprecatedProperties(configs).keys()];
   return new Map(
-    [...services].map(([name, { depends_on }]) => {
+    [...services].map(([name, { depends_on, container_name: containerName }]) => {
       const definitions = source.files.map(({ config }) => valueAt(config, 'services', name));
       const ports = definitions.flatMap((definition) => textsIn(valueAt(definition, 'ports'), false));
       const variables = unreadVariables([...definitions, ...objectsUsedBy(definitions, source)], lookup, dotEnv);
       const ignored = warned.filter((key) => definitions.some((definition) => valueAt(definition, key) !== undefined));
       const addresses = addressesOf(ports, lookup);
-      return [name, { dependsOn: depends_on ?? [], variables, addresses, ...(ignored.length > 0 && { ignored }) }];
+      return [
+        name,
+        {
+          dependsOn: depends_on ?? [],
+          variables,
+          addresses,
+          ...(ignored.length > 0 && { ignored }),
+          ...(containerName && { containerName }),
+        },
+      ];
     }),
   );
 }

@@ -16,14 +16,22 @@ export interface StackSource {
   context: LoadContext;
 }
 
-export async function readStackFiles(process: Process, names: readonly string[]): Promise<ParseResult<StackSource>> {
+/** `onBroken` gets the file that is no valid YAML. */
+export async function readStackFiles(
+  process: Process,
+  names: readonly string[],
+  onBroken?: (name: string, text: string) => void,
+): Promise<ParseResult<StackSource>> {
   if (names.length === 0) return unparsable('Specify a Compose file (with --compose-file)');
   const files: SourceFile[] = [];
   for (const name of names) {
     const text = await readInput(process, name);
     if (!text.ok) return text;
     const config = readYaml(text.value);
-    if (!config.ok) return config;
+    if (!config.ok) {
+      onBroken?.(name, text.value);
+      return config;
+    }
     if (!isMapping(config.value)) return unparsable('top-level object must be a mapping');
     files.push({ name, config: config.value, text: text.value });
   }

@@ -17,9 +17,14 @@ export class SourcePositions {
   readonly #lines = new LineCounter();
   readonly #root: ParsedNode | null;
 
+  /** The line of the first syntax error. Docker may name the line on which its block began. */
+  readonly brokenLine: number | undefined;
+
   constructor(text: string) {
     this.#text = text;
-    this.#root = firstDocument(text, this.#lines)?.contents ?? null;
+    const document = firstDocument(text, this.#lines);
+    this.#root = document?.contents ?? null;
+    this.brokenLine = document?.errors[0] && this.#line(document.errors[0].pos[0]);
   }
 
   /** Clamps a line number to the text, because messages may name the line after the last. */
@@ -61,9 +66,9 @@ export class SourcePositions {
   /** Returns the line that a loader error refers to. */
   ofMessage(message: string): number {
     const extra = /^(\S+) Additional property (.+) is not allowed$/.exec(message);
-    if (extra) return this.#ofDotted(extra[1]!, extra[2]);
+    if (extra) return this.find(extra[1]!, extra[2]).line;
     const among = /(?:^|for |interpolating )((?:services|networks|volumes|secrets|configs)\.[^\s:]+)/.exec(message);
-    if (among) return this.#ofDotted(among[1]!);
+    if (among) return this.find(among[1]!).line;
     const named = /^(service|network|volume|secret|config) ([^\s:]+):/.exec(message);
     if (named) return this.ofWords(message, [`${named[1]}s`, named[2]!]);
     if (/^unsupported Compose file version/.test(message)) return this.ofPath(['version']);
@@ -86,20 +91,23 @@ export class SourcePositions {
     return from;
   }
 
-  /** Names may have dots in them: the longest that fits is taken at each step. */
-  #ofDotted(dotted: string, last?: string): number {
+  /** Returns the value that an error's dotted path names, or its key `last`, with the line and the keys on the way. */
+  find(dotted: string, last?: string): { node: ParsedNode | null; line: number; path: string[] } {
+    const path: string[] = [];
     const parts = dotted === '(root)' ? [] : dotted.split('.');
     let position: NodePosition = { node: this.#root, offset: 0 };
     while (parts.length > 0) {
+      // Names may have dots in them: the longest that fits is taken at each step.
       let taken = parts.length;
       let next: NodePosition | null = null;
       for (; taken > 0 && !next; taken--) next = child(position.node, parts.slice(0, taken).join('.'));
       if (!next) break;
       position = next;
-      parts.splice(0, taken + 1);
+      path.push(parts.splice(0, taken + 1).join('.'));
     }
     const extra = last === undefined ? null : child(position.node, last);
-    return this.#line((extra ?? position).offset);
+    const { node, offset } = extra ?? position;
+    return { node, line: this.#line(offset), path };
   }
 
   #line(offset: number): number {

@@ -5,12 +5,14 @@
  * (choice).
  * Simplified: errors are in the order of the schema and the file. Docker iterates over Go maps, whose order is random.
  */
+
 import { parseDuration } from '../../lib/go-template/go-duration.ts';
+import type { ValueType } from '../../protocol/mismatch.ts';
 import { parsePortSpec } from '../opts/port.ts';
 import { goText, isMapping, isTimestamp, type Mapping, type Value } from './value.ts';
 
 /** Kinds of values, as the rules name them. */
-export type TypeName = 'string' | 'number' | 'integer' | 'boolean' | 'null' | 'object' | 'array';
+export type TypeName = ValueType;
 
 /** A schema rule for one value. */
 export interface Rule {
@@ -91,7 +93,7 @@ function check(rule: Rule, value: Value, field: string): Result {
   return result;
 }
 
-function typeOf(value: Value): TypeName {
+export function typeOf(value: Value): TypeName {
   if (value === null) return 'null';
   if (typeof value === 'string' || isTimestamp(value)) return 'string';
   if (typeof value === 'boolean') return 'boolean';
@@ -100,7 +102,7 @@ function typeOf(value: Value): TypeName {
   return Array.isArray(value) ? 'array' : 'object';
 }
 
-function fits(types: readonly TypeName[], given: TypeName): boolean {
+export function fits(types: readonly TypeName[], given: TypeName): boolean {
   return types.includes(given) || (given === 'integer' && types.includes('number'));
 }
 

@@ -2,6 +2,7 @@
  * Reports a `docker` command's errors and waits, so that the page can explain them. It prints nothing and sends no
  * request. Only the command knows which errors concern the user: it expects many, such as the 404 before a pull.
  */
+
 import type { ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type {
   CommandError,
@@ -11,6 +12,9 @@ import type {
   DeployedService,
   Misfit,
 } from '../../protocol/command-report.ts';
+import { LISTS } from '../../protocol/command-report.ts';
+import { isRecord } from '../../protocol/is-record.ts';
+import type { FileMismatch } from '../../protocol/mismatch.ts';
 
 /** The requests that a manager passes on to the leader. */
 const FORWARDED_TO_LEADER = /^\/(services|nodes|tasks|secrets|configs)\b|^\/swarm(\/update|\/unlockkey)?$/;
@@ -20,6 +24,8 @@ const MULTI_OBJECT_COMMAND = / (rm|scale|promote|demote|deploy|start|stop|restar
 /** The status for a container that is already started or stopped. Other commands may well expect it. */
 const NOT_MODIFIED = 304;
 const STARTS_OR_STOPS = /^docker (container )?(start|stop)$/;
+/** The filters that look for a certain object. With any other, an empty list is no surprise. */
+const FINDS_OBJECT = /^(name|label|ancestor|reference)$/;
 const MESSAGE_LENGTH = 500;
 /** How much output and how many daemon errors are kept. A command's own error is among the last of both. */
 const KEPT_OUTPUT = 4000;
@@ -36,6 +42,7 @@ export class CommandReports {
   #missingVariables: readonly string[] = [];
   /** The mistyped word that the error is about. */
   #misfit: Misfit | null = null;
+  #mismatch: FileMismatch | undefined;
   #hasChanged = false;
   #hasNonFatalError = false;
   /** The message to report if the command changes nothing. */
@@ -109,6 +116,11 @@ export class CommandReports {
     this.#misfit = misfit;
   }
 
+  /** Records the line of a file that causes the coming failure. */
+  recordMismatch(mismatch: FileMismatch | undefined): void {
+    this.#mismatch = mismatch;
+  }
+
   deployed(services: readonly DeployedService[], file: DeployedFile | null): void {
     this.#reporter?.report({ is: 'deployed', services, ...(file && { file }) });
   }
@@ -137,18 +149,20 @@ export class CommandReports {
     return {
       message: message.slice(0, MESSAGE_LENGTH),
       ...(misfit && { misfit }),
+      ...(this.#mismatch && { mismatch: this.#mismatch }),
       ...(this.#missingVariables.length > 0 && { variables: this.#missingVariables }),
       ...(this.#hasChanged && MULTI_OBJECT_COMMAND.test(this.#command) && { isPartial: true }),
     };
   }
 
   /** Records whether a response changed something or was an error. The command itself handles a rejection. */
-  #observe({ method, path }: ApiRequest, answer: Promise<ApiResponse>, endWait: () => void = () => {}): void {
+  #observe({ method, path, query }: ApiRequest, answer: Promise<ApiResponse>, endWait: () => void = () => {}): void {
     answer.then(({ status, body }) => {
       endWait();
       const isWrite = status < 300 && (method === 'POST' || method === 'DELETE');
       this.#hasChanged ||= isWrite && (!path.endsWith('/prune') || hasPruned(body));
       if (status === NOT_MODIFIED && STARTS_OR_STOPS.test(this.#command)) this.reportIfUnchanged('');
+      if (LISTS.test(this.#command) && status < 300 && foundNothing(body, query?.filters)) this.reportIfUnchanged('');
       const message = status >= 400 && (body as { message?: string } | null)?.message;
       if (message) this.#daemonErrors = [...this.#daemonErrors, message].slice(-KEPT_ERRORS);
     }, endWait);
@@ -172,3 +186,11 @@ export class CommandReports {
 /** The answer to a prune has a list of what was deleted, under a key that depends on the kind. */
 const hasPruned = (body: unknown): boolean =>
   Object.values(body ?? {}).some((value) => Array.isArray(value) && value.length > 0);
+
+/** The volumes come under a key, and other lists by themselves. */
+function foundNothing(body: unknown, filters = '{}'): boolean {
+  const list = isRecord(body) && 'Volumes' in body ? (body.Volumes ?? []) : body;
+  return (
+    Array.isArray(list) && list.length === 0 && Object.keys(JSON.parse(filters)).every((key) => FINDS_OBJECT.test(key))
+  );
+}

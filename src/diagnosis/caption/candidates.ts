@@ -128,9 +128,17 @@ const isReportDue = ({ story, reportAt = -1 }: CaptionInput): boolean => reportA
 const isSuperseded = ({ since }: Finding, { typedRequest: request }: CaptionInput): boolean =>
   Boolean(request && request.run.answers.length > 0 && since <= request.endedAt);
 
+/** A note that arose while the user's request was under way says more than the reply, as after a refused login. */
+const placeAnswer: Placer = (note, input) => {
+  const { typedRequest: request } = input;
+  if (request && request.ref.sentAt < note.since && note.since < request.endedAt)
+    return { tier: 'answer', since: request.endedAt + 1 };
+  return !isSuperseded(note, input) && { tier: 'answer' };
+};
+
 /** Places a note by its role in the caption (`CaptionRole`). */
 const PLACE_BY_ROLE: Record<CaptionRole, Placer> = {
-  'as-answer': (note, input) => !isSuperseded(note, input) && { tier: 'answer' },
+  'as-answer': placeAnswer,
   'as-symptom': (note, input) => !isSuperseded(note, input) && { tier: 'news' },
   'at-once': (note, input) =>
     aroseDuringStory(note, input.story) && !isReportDue(input) ? { tier: 'hold-up' } : inPlaceOfRecap(note, input),

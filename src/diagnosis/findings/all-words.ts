@@ -22,6 +22,7 @@ export { words as 'image-rebuilt' } from './image-rebuilt/words.ts';
 export { words as 'job-running' } from './job-running/words.ts';
 export { words as 'join-pending' } from './join-pending/words.ts';
 export { words as 'link-degraded' } from './link-degraded/words.ts';
+export { words as 'login-refused' } from './login-refused/words.ts';
 export { words as 'long-wait' } from './long-wait/words.ts';
 export { words as 'manager-stopped' } from './manager-stopped/words.ts';
 export { words as 'mtu-mismatch' } from './mtu-mismatch/words.ts';

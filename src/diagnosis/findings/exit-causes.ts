@@ -9,6 +9,7 @@ import { SECOND } from '../facts/history/event-ref.ts';
 import { DEPENDENT_EXIT_WITHIN, type Failure } from '../facts/history/task-record.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { GOSSIP_DELAY } from './failure-causes.ts';
+import { nameMismatchOf } from './name-mismatch.ts';
 import type { FindingEntry, FindingSet } from './rule.ts';
 
 /** A few attempts of a crash loop fit into this time. */
@@ -39,15 +40,29 @@ export function unreachedHostOf(service: ServiceView, at: Micros, situation: Sit
     .filter(({ host }) => !isOwnName(host, service))
     .sort((a, b) => b.run.at - a.run.at);
   // `{}` means that no host is to blame.
-  const unanswered = calls.find(({ run, lastSuccessAt }) => lastSuccessAt <= run.at)?.host;
-  if (unanswered !== undefined) {
+  const unanswered = calls.find(({ run, lastSuccessAt }) => lastSuccessAt <= run.at);
+  if (unanswered) {
     // The end of another service's task breaks its connections without a failed request, and may be the reason instead.
-    const hasOtherSuspect = callsToJustEnded(service, at, situation).some(({ target }) => target.host !== unanswered);
-    return hasOtherSuspect ? {} : { unreached: unanswered };
+    const hasOtherSuspect = callsToJustEnded(service, at, situation).some(
+      ({ target }) => target.host !== unanswered.host,
+    );
+    return hasOtherSuspect ? {} : { unreached: unanswered.host, ...mistakeIn(unanswered, service, situation) };
   }
   const recovered = calls.find(({ lastSuccessAt }) => lastSuccessAt > from)?.host;
   if (recovered === undefined) return {};
   return { unreached: recovered, ...(hasStoppedFailing(service, recovered, situation) && { isReached: true }) };
+}
+
+/** Returns the caller's wrong name or port, if that is why the call failed. */
+function mistakeIn(
+  { host, run }: FailedCall,
+  service: ServiceView,
+  { snapshot }: Situation,
+): Pick<Unreached, 'mismatch'> {
+  const { refusal, reason } = run;
+  if (refusal?.is === 'other-port' || refusal?.is === 'loopback') return { mismatch: { of: 'address', refusal } };
+  const mismatch = reason === 'name not found' ? nameMismatchOf(host, service, snapshot) : undefined;
+  return mismatch?.meant ? { mismatch } : {};
 }
 
 /** Returns true if no container's calls to the host still fail. They share one record, so one success is no proof. */

@@ -140,6 +140,9 @@ const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
   'command-refused': { captionRole: 'as-answer', defersToOther: defersToChange },
   'command-failed': { captionRole: 'as-symptom' },
   'request-failed': { captionRole: roleOfFailedRequest },
+  'login-refused': {
+    captionRole: ({ figures }) => ('by' in figures && figures.by === 'user' ? 'as-answer' : 'for-recap'),
+  },
   // An unset variable may be why tasks fail. Any other difference only follows the change's summary.
   'stack-differs': {
     captionRole: ({ figures }) => ('is' in figures && figures.is === 'unset' ? 'as-cause' : 'beside-recap'),

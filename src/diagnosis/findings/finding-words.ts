@@ -91,7 +91,8 @@ export function hintFor({ code, subject }: Finding, findings: readonly Finding[]
 }
 
 /** The object whose page in the inspector explains the finding. */
-export function subjectOf({ code, subject, event }: Finding): ObjectRef {
+export function subjectOf({ code, subject, event, figures }: Finding): ObjectRef {
+  if (code === 'request-failed' && event === 0 && figures.server) return `machine:${figures.server.node}`;
   if (subject.kind === 'node') return `machine:${subject.name}`;
   if (subject.kind !== 'cluster') return `${subject.kind}:${subject.id}`;
   return event > 0 && ['partition', 'link-degraded', 'request-failed'].includes(code)

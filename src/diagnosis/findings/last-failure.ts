@@ -7,13 +7,17 @@ import type { Situation } from '../facts/situation/situation.ts';
 
 export const SHOWN_FOR = 20 * SECOND;
 
-export function lastFailure({ snapshot, history, now }: Situation): {
+/** Returns true for something that the user did lately, and that no command or fault has followed. */
+export const isLatestAttempt = (at: Micros, event: EventId, { history, now }: Situation): boolean =>
+  now - at < SHOWN_FOR && (history.lastInput?.id ?? 0) <= event;
+
+export function lastFailure(situation: Situation): {
   command?: CommandsView['failed'];
   request?: FailedRequest;
 } {
+  const { snapshot } = situation;
   const [command, request] = [snapshot.commands?.failed, snapshot.network?.failedRequest];
-  const isCurrent = (at: Micros, event: EventId): boolean =>
-    now - at < SHOWN_FOR && (history.lastInput?.id ?? 0) <= event;
+  const isCurrent = (at: Micros, event: EventId): boolean => isLatestAttempt(at, event, situation);
   // Only the later of the two is considered. A command's `after` is an event id, like a request's `event`.
   if (request && request.event > (command?.after ?? 0)) return isCurrent(request.at, request.event) ? { request } : {};
   return command && isCurrent(command.at, command.after) ? { command } : {};

@@ -81,7 +81,8 @@ export function roleOfFailedRequest({ code, figures }: Finding, [worst]: readonl
   const isUsersMistake =
     end.is === 'refused'
       ? end.refusal.is === 'other-port' || end.refusal.is === 'loopback'
-      : ['name-outside', 'name-apart', 'default-bridge', 'loopback'].includes(end.is);
+      : (end.is === 'name-unknown' && end.mismatch.meant?.by === 'container-name') ||
+        ['name-outside', 'name-apart', 'default-bridge', 'loopback'].includes(end.is);
   const isWorstAboutOtherService =
     'service' in end && worst?.subject.kind === 'service' && worst.subject.name !== end.service;
   return isUsersMistake || isWorstAboutOtherService ? 'as-answer' : 'as-symptom';

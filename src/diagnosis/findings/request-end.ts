@@ -10,6 +10,7 @@ import { isNamed } from '../assessment/requests.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { mostRelevantLine } from '../facts/situation/slot-failures.ts';
 import { lacksTasks } from './failure-causes.ts';
+import { nameMismatchOf } from './name-mismatch.ts';
 
 export function requestEndOf(request: FailedRequest, situation: Situation): RequestEnd {
   const { result, server, target, caller, refusal, drop } = request;
@@ -44,11 +45,20 @@ function unresolved({ target, caller, at }: FailedRequest, situation: Situation)
   const service = named.find(isShared) ?? named[0];
   const container = network?.endpoints.find((one) => one.name === name);
   if (!service && !container) {
-    const [similar = null, runnerUp] = suggestSpellings(
+    const id = network?.endpoints.find((one) => one.name === caller?.name)?.service ?? undefined;
+    const own = networks.filter((one) => caller?.networks.includes(one.name));
+    const mismatch = nameMismatchOf(name, { id, networks: own }, situation.snapshot);
+    const [spelled, runnerUp] = suggestSpellings(
       name,
       (caller ? services : machines).map((one) => one.name),
     );
-    return { is: 'name-unknown', similar: runnerUp || similar === name ? null : similar };
+    const meant =
+      mismatch.meant ?? (spelled && !runnerUp && spelled !== name && ({ name: spelled, by: 'spelling' } as const));
+    return {
+      is: 'name-unknown',
+      similar: meant ? meant.name : null,
+      mismatch: { ...mismatch, ...(meant && { meant }) },
+    };
   }
   if (!caller) return { is: 'name-outside', service: name };
   if (service && isShared(service))

@@ -22,6 +22,7 @@ import { imageRebuilt } from './image-rebuilt/rule.ts';
 import { jobRunning } from './job-running/rule.ts';
 import { joinPending } from './join-pending/rule.ts';
 import { linkDegraded } from './link-degraded/rule.ts';
+import { loginRefused } from './login-refused/rule.ts';
 import { longWaits } from './long-wait/rule.ts';
 import { managerStopped } from './manager-stopped/rule.ts';
 import { mtuMismatch } from './mtu-mismatch/rule.ts';
@@ -151,6 +152,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'command-refused': commandRefused,
   'command-failed': commandFailed,
   'request-failed': requestFailed,
+  'login-refused': loginRefused,
   'stack-differs': stackDiffers,
   'name-as-image': nameAsImage,
   'long-wait': longWaits('long-wait'),

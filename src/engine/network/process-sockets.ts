@@ -37,7 +37,7 @@ export function registerContainerReplies(kernel: Kernel, fabric: Fabric, notify:
   });
   kernel.on<LookUp>('flow.resolved', ({ machine, container, token, name, hosts, isOwn }) => {
     const answer = fabric.resolve(machine, container, name, { hosts });
-    if (isOwn) fabric.log.lookedUp({ kind: 'container', machine, container }, answer, kernel.now);
+    if (isOwn) fabric.lookedUp({ kind: 'container', machine, container }, answer);
     notify(machine, container, { kind: 'resolved', token, answer });
   });
 }
@@ -72,6 +72,7 @@ function socketsOf(
   const self = { kind: 'container', machine, container } as const;
   return {
     respond: (connection, response) => fabric.respond(connection, response),
+    reportLogin: (connection, refusal) => fabric.reportLogin(connection, refusal),
     push: (connection, body) => fabric.push(connection, body),
     hangUp: (connection, side) => {
       const origin = fabric.state.flows.get(connection)?.origin;

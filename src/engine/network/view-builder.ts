@@ -57,6 +57,8 @@ export class NetworkViewBuilder {
     if (fabric.state.failedSample) next.failedSample = fabric.state.failedSample;
     const newFailure = fabric.state.failedRequest !== next.failedRequest;
     if (newFailure) next.failedRequest = fabric.state.failedRequest;
+    const newLogins = fabric.state.refusedLogins !== next.refusedLogins;
+    if (newLogins) next.refusedLogins = fabric.state.refusedLogins;
     // This needs no flag: a request is noted only when its connection is logged, which sets `newLogs`.
     const { requests } = fabric.state;
     if (requests.list.at(-1) !== next.requests?.at(-1)) next.requests = latestRequests(requests);
@@ -68,7 +70,8 @@ export class NetworkViewBuilder {
     this.connectionsAt = connections.revision;
     this.tracesAt = traces.revision;
     const newSample = next.sample !== this.view.sample;
-    if (changed.size > 0 || newFlows || newLoads || newLogs || newFailure || newFormer || newSample) this.view = next;
+    if (changed.size > 0 || newFlows || newLoads || newLogs || newFailure || newLogins || newFormer || newSample)
+      this.view = next;
     return this.view;
   }
 

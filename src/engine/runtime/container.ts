@@ -235,6 +235,8 @@ export interface Container {
   processes: ProcessState[];
   /** The ports that its processes listen on. */
   listening: { port: number; protocol: 'tcp' | 'udp'; process: number; isLoopback?: true }[];
+  /** Its variables that name a secret, and that its program would read from a file as `VARIABLE_FILE`. */
+  fileVariables?: readonly string[];
   /** The number for the next exec or health check process. */
   nextProcess: number;
   /** Files that were written in its own layer. */

@@ -187,6 +187,11 @@ export class ProcessContext implements ProgramContext {
     if (probing && isCheck(this.process)) probing.lastGap = 'no-program';
   }
 
+  readsFromFile(variable: string): void {
+    const { fileVariables = [] } = this.container;
+    if (!fileVariables.includes(variable)) this.container.fileVariables = [...fileVariables, variable];
+  }
+
   get earlier(): ProgramContext['earlier'] {
     return this.runner.kernel.earlier;
   }
@@ -229,6 +234,7 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
       container.listening = container.listening.filter((one) => one.port !== port || one.protocol !== protocol);
     },
     respond: sockets.respond,
+    reportLogin: sockets.reportLogin,
     push: sockets.push,
     isOpen: sockets.isOpen,
     hangUp: (connection, side) => {
@@ -245,7 +251,7 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
   };
 }
 
-const isCheck = ({ token }: ProcessState): boolean => token?.startsWith('probe/') === true;
+export const isCheck = ({ token }: ProcessState): boolean => token?.startsWith('probe/') === true;
 
 /** Marks the requests of a health check. */
 function markCheck(process: ProcessState, request: AppRequest): AppRequest {

@@ -85,6 +85,8 @@ export interface ProgramContext {
   servesOwnPage?(): void;
   /** Reports that a command has failed because the container lacks its program. */
   missesProgram?(): void;
+  /** Reports that the program would read this variable from the file that `VARIABLE_FILE` names. */
+  readsFromFile?(variable: string): void;
   /** The rules of earlier versions that apply while a recorded past is replayed. */
   readonly earlier: EarlierRules;
   /**

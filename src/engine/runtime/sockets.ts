@@ -6,6 +6,7 @@
 
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { DropDetail } from '../../protocol/hop-rules.ts';
+import type { LoginMismatch } from '../../protocol/mismatch.ts';
 import type { CallAnswer, CallEnd, CallRequest } from '../../protocol/network-call.ts';
 import type { DropReason, FlowFailureReason, FlowGoal, PacketStage } from '../../protocol/network-view.ts';
 
@@ -121,6 +122,18 @@ export interface ConnectOptions {
   readonly rule?: string | undefined;
 }
 
+/** What a server knows about a login that it refuses. The values are only compared, and not kept. */
+export interface LoginRefusal {
+  readonly part: LoginMismatch['part'];
+  readonly given: string;
+  /** The password that it wants. */
+  readonly stored?: string | undefined;
+  /** Its variable or option for that part. */
+  readonly setting?: string | undefined;
+  /** The file with its accounts, if that is older than the setting and disagrees with it. */
+  readonly keptIn?: string | undefined;
+}
+
 /** The sockets that a program has: part of its context. */
 export interface Sockets {
   /** Starts listening on a port, of all addresses or only of 127.0.0.1. */
@@ -129,6 +142,8 @@ export interface Sockets {
   unlisten(port: number, protocol?: 'tcp' | 'udp'): void;
   /** Answers a request. */
   respond(connection: number, response: AppResponse): void;
+  /** Reports that a client's login was refused, or with null, accepted. Only the captions depend on it. */
+  reportLogin?(connection: number, refusal: LoginRefusal | null): void;
   /** Pushes data on a held connection. The client receives it in `chunk`. */
   push(connection: number, body: string): void;
   /** Ends a connection, from either side. A container that is connected to itself acts as the client, unless it says so. */

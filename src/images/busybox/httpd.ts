@@ -7,6 +7,7 @@ import { decoded } from '../../lib/percent-decoded.ts';
 import { parseOptions } from '../../lib/text/getopt.ts';
 import { baseName, imageLists } from '../catalogue/image-tools.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
+import { listenAt } from '../servers/bind-address.ts';
 import { html, pathOf, sendResponse } from '../servers/http-server.ts';
 import { typeOf } from '../servers/web.ts';
 import { noteIgnored } from './command.ts';
@@ -19,7 +20,7 @@ export function isBusyboxHttpd(image: Image, [path = '', ...args]: readonly stri
   return !isApache && imageLists(image, 'ash');
 }
 
-/** Simplified: it listens on all addresses, reads no configuration and runs no CGI script. */
+/** Simplified: it reads no configuration and runs no CGI script. */
 export const busyboxHttpd: Program<{ root: string; isVerbose: boolean }> = {
   name: 'busybox-httpd',
   start(context, [, ...args]) {
@@ -39,7 +40,7 @@ export const busyboxHttpd: Program<{ root: string; isVerbose: boolean }> = {
     if (!parsed.ok) fail(parsed.error.message);
     else if (!files.isFolder(home)) fail(`can't change directory to '${home}': No such file or directory`);
     else if (!(port <= 65_535)) fail(`bad address '${address}'`);
-    else context.sockets.listen(port);
+    else listenAt(context, port, address);
     for (const path of ['/etc/httpd.conf', `${home}/cgi-bin`]) if (!files.isFree(path)) noteIgnored(context, path);
     return { root: files.resolve(home), isVerbose: options?.has('v') ?? false };
   },

@@ -8,6 +8,7 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppRequest, type AppResponse, type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
 import { type Leniency, readOptions } from '../../lib/text/getopt.ts';
+import { isLoopbackOnly } from '../servers/bind-address.ts';
 import { bad } from './command.ts';
 import { current, give, type ScriptState, write } from './script-state.ts';
 import type { Sinks } from './shell-state.ts';
@@ -41,9 +42,9 @@ function splitProgram(args: readonly string[]): { own: string[]; program: string
 function listenerSettings(
   args: readonly string[],
   note: Leniency['note'],
-): Omit<Listener, 'reply' | 'sinks' | 'background'> | string {
+): (Omit<Listener, 'reply' | 'sinks' | 'background'> & { address: string | undefined }) | string {
   const { own, program } = splitProgram(args);
-  const read = readOptions(own, { short: 'lkvun4Np:q:', unsimulated: '-w= -s= -i= -c= -o=' }, 'nc', {
+  const read = readOptions(own, { short: 'lkvun4Np:q:s:', unsimulated: '-w= -i= -c= -o=' }, 'nc', {
     note,
     anyOption: true,
   });
@@ -54,7 +55,8 @@ function listenerSettings(
   if (!/^\d+$/.test(text) || port < 1 || port > 65_535) return `nc: bad local port '${text}'`;
   const protocol = options.has('u') ? 'udp' : 'tcp';
   const keepsListening = options.has('k') || protocol === 'udp' || own.some((word) => /^-\w*ll/.test(word));
-  return { port, protocol, keepsListening, verbose: options.has('v'), program };
+  const address = options.value('s') ?? options.operands[0];
+  return { address, port, protocol, keepsListening, verbose: options.has('v'), program };
 }
 
 /** Returns the bytes that the client sent. */
@@ -88,8 +90,9 @@ export function listen(
     return give(context, state, bad(typeof settings === 'string' ? settings : 'nc: bind: Address in use'));
 
   const background = current(state).background === true;
-  state.listeners = [...state.listeners, { ...settings, reply, sinks: state.sinks, background }];
-  context.sockets.listen(settings.port, settings.protocol);
+  const { address, ...listener } = settings;
+  state.listeners = [...state.listeners, { ...listener, reply, sinks: state.sinks, background }];
+  context.sockets.listen(settings.port, settings.protocol, isLoopbackOnly(context, address));
   if (settings.verbose) write(context, state, 'stderr', `listening on [::]:${settings.port} ...\n`);
   return background ? 0 : 'wait';
 }

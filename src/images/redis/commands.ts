@@ -1,5 +1,6 @@
 /** Runs Redis's commands, and has those that concern the server or a connection: logins, transactions and messages. */
 
+import type { LoginRefusal } from '../../engine/runtime/sockets.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import { imageVersion } from '../servers/http-server.ts';
 import { COLLECTION_COMMANDS } from './collections.ts';
@@ -73,10 +74,24 @@ function info({ context, state }: Call<RedisState>, asked = 'all'): Reply {
 function logIn(call: Call<RedisState>, ...words: string[]): Reply {
   const { requirepass } = call.state.settings;
   const [password, user = 'default'] = words.toReversed();
-  if (user !== 'default' || (requirepass && password !== requirepass))
-    refuse('WRONGPASS invalid username-password pair or user is disabled.');
+  const message = 'WRONGPASS invalid username-password pair or user is disabled.';
+  if (user !== 'default') refuseLogin(call, { part: 'user', given: user }, message);
+  if (requirepass && password !== requirepass) refuseLogin(call, wrongPassword(call.state, password), message);
+  call.context.sockets.reportLogin?.(call.connection, null);
   clientOf(call).isLoggedIn = true;
   return OK;
+}
+
+const wrongPassword = ({ settings }: RedisState, given = ''): LoginRefusal => ({
+  part: 'password',
+  given,
+  stored: settings.requirepass,
+  setting: 'requirepass',
+});
+
+function refuseLogin({ context, connection }: Omit<Call, 'name'>, refusal: LoginRefusal, message: string): never {
+  context.sockets.reportLogin?.(connection, refusal);
+  return refuse(message);
 }
 
 function config({ state }: Call<RedisState>, verb: string, setting = '', value = ''): Reply {
@@ -205,7 +220,8 @@ export function runCommand(
     const command = COMMANDS.get(name);
     if (!command && !OTHER_COMMANDS.test(name))
       refuse(`ERR unknown command '${word}', with args beginning with: ${args.map((one) => `'${one}' `).join('')}`);
-    if (state.settings.requirepass && !client?.isLoggedIn && name !== 'AUTH') refuse('NOAUTH Authentication required.');
+    if (state.settings.requirepass && !client?.isLoggedIn && name !== 'AUTH')
+      refuseLogin(given, wrongPassword(state), 'NOAUTH Authentication required.');
     const [count, access, run] = command ?? lacking('');
     if (count !== 'any' && (count < 0 ? args.length < -count : args.length !== count)) wrongCount(name);
     if (args.length > MAX_ARGUMENTS) lacking('with this many arguments');

@@ -3,9 +3,11 @@
  * Data is saved on shutdown, unless `save` is empty, and with `appendonly yes` after every write.
  * A `swarmscope:` note is a line before the reply. A command that is not simulated gets only the note.
  */
+
 import type { Program } from '../../engine/runtime/program.ts';
 import { type FlowFailureReason, type FlowTarget, textResponse } from '../../engine/runtime/sockets.ts';
 import { memoized } from '../../lib/memoized.ts';
+import { listenAt } from '../servers/bind-address.ts';
 import { foreignData, noteOptions } from '../servers/data-file.ts';
 import { imageVersion } from '../servers/http-server.ts';
 import { keyCounts } from '../servers/stored-data.ts';
@@ -46,7 +48,7 @@ export const redis: Program<RedisState> = {
     noteOptions(context, ignoredIn(settings));
     context.log('stdout', `1:M # Redis version=${version}, bits=64, just started`);
     context.log('stdout', '1:M * Ready to accept connections tcp');
-    context.sockets.listen(Number(settings.port));
+    listenAt(context, Number(settings.port), settings.bind);
     return { ...saved, settings, blocked: [], clients: new Map() };
   },
   request(context, state, { connection, request, hold }) {

@@ -18,7 +18,7 @@ export const dumpFile = ({ dir = '/data', dbfilename = REDIS_FILE }: Settings): 
   `${dir.startsWith('/') ? dir : '/data'}/${dbfilename}`;
 /** The settings that make it part of a group of servers. */
 const GROUP_SETTINGS = ['replicaof', 'slaveof', 'sentinel', 'cluster-enabled'];
-const SIMULATED = ['port', 'appendonly', 'requirepass', 'dir', 'dbfilename', ...GROUP_SETTINGS];
+const SIMULATED = ['port', 'bind', 'appendonly', 'requirepass', 'dir', 'dbfilename', ...GROUP_SETTINGS];
 
 export const isInGroup = (settings: Settings): boolean =>
   GROUP_SETTINGS.some((name) => (settings[name] ?? 'no') !== 'no');

@@ -4,6 +4,7 @@
  */
 
 import type { ProgramContext } from '../../engine/runtime/program.ts';
+import type { LoginRefusal } from '../../engine/runtime/sockets.ts';
 import { originOf } from '../catalogue/metadata.ts';
 import { removedMysqlFlag } from '../catalogue/old-options.ts';
 import { POSTGRES_DATA, postgresFolder } from '../catalogue/stores-postgres.ts';
@@ -22,6 +23,8 @@ export interface DatabaseImage {
   setUp(context: ProgramContext): Pick<ServerData, 'trust' | 'passwords' | 'databases'> | string;
   /** The superuser, and the database in which the init files run. */
   owner(context: ProgramContext): { user: string; database: string };
+  /** Returns the variable that sets up this part of a user's login, if one does. */
+  variableFor(context: ProgramContext, part: LoginRefusal['part'], user: string): string | undefined;
   notEmpty(directory: string): string;
   /** The start of a line of the entry point. */
   prefix: string;
@@ -92,6 +95,10 @@ export const POSTGRES: DatabaseImage = {
       '       You must specify POSTGRES_PASSWORD to a non-empty value for the',
       '       superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".',
     ].join('\n');
+  },
+  variableFor(context, part, user) {
+    if (part === 'password') return user === this.owner(context).user ? 'POSTGRES_PASSWORD' : undefined;
+    return part === 'user' ? 'POSTGRES_USER' : 'POSTGRES_DB';
   },
   notEmpty: (directory) => `initdb: error: directory "${directory}" exists but is not empty`,
   prefix: '',
@@ -188,6 +195,14 @@ export const MYSQL: DatabaseImage = {
       );
     const databases = ['information_schema', 'mysql', 'performance_schema', 'sys', given('DATABASE')];
     return { trust, passwords: { ...(user && password && { [user]: password }), root }, databases };
+  },
+  variableFor(context, part, user) {
+    const isOfRoot = part === 'password' && user === 'root';
+    if (part === 'password' && !isOfRoot && user !== mysqlSetting(context, 'USER')) return undefined;
+    const names = [prefixOf(context), 'MYSQL'].map(
+      (prefix) => `${prefix}_${isOfRoot ? 'ROOT_' : ''}${part.toUpperCase()}`,
+    );
+    return names.find((name) => secretVariable(context, name) !== undefined) ?? names[0];
   },
   notEmpty: () =>
     '[ERROR] [MY-010457] [Server] --initialize specified but the data directory has files in it. Aborting.',

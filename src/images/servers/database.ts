@@ -9,7 +9,7 @@
 
 import { MARKER_PREFIX } from '../../docker/behaviour/labels.ts';
 import { milliseconds } from '../../engine/kernel/time.ts';
-import type { Program, ProgramContext, RecordCounts } from '../../engine/runtime/program.ts';
+import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppRequest, textRequest } from '../../engine/runtime/sockets.ts';
 import { MYSQL_SOCKET, mysqlError } from '../../lib/clients/mysql.ts';
 import { loginLine, type SqlAnswer } from '../../lib/clients/psql.ts';
@@ -17,6 +17,7 @@ import type { Micros } from '../../protocol/events.ts';
 import { isGoneFrom } from '../catalogue/image-tools.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
 import type { ServerData } from '../sql/data.ts';
+import { listenAt } from './bind-address.ts';
 import { foreignData, noteOptions } from './data-file.ts';
 import { type DatabaseImage, MYSQL, POSTGRES } from './database-images.ts';
 import { derived } from './derived-context.ts';
@@ -26,8 +27,6 @@ import { readServerData, writeServerData } from './sql-files.ts';
 import { SQL_FILE } from './stored-data.ts';
 
 export interface DatabaseState extends SqlServer {
-  /** The records that the init files have created, if they ran in this container. */
-  seeded?: RecordCounts;
   /** The shell of the init script that is running. */
   shell: unknown;
   /** Set while another server has locked the data. */
@@ -197,7 +196,7 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
     .flatMap((word) => /^(?:--([\w.-]+)|([\w.-]+)=|(-[^cpP]))/.exec(word)?.slice(1).find(Boolean) ?? []);
   noteOptions(
     context,
-    options.filter((name) => name !== 'port' && name !== 'datadir'),
+    options.filter((name) => !/^(port|datadir|listen[-_]addresses|bind[-_]address)$/.test(name)),
   );
   const initFiles = saved ? null : (context.files.list(INIT_DIRECTORY) ?? []).filter((name) => !name.startsWith('.'));
   return { ...server, initFiles };
@@ -253,9 +252,9 @@ function skipInit(context: ProgramContext, { data, file }: DatabaseState, note: 
   writeServerData(context, file, data);
 }
 
-function listen(context: ProgramContext, kind: DatabaseImage, { port }: DatabaseState): void {
+function listen(context: ProgramContext, kind: DatabaseImage, { port, settings }: DatabaseState): void {
   context.sockets.unlisten(port);
-  context.sockets.listen(port);
+  listenAt(context, port, settings.listen_addresses ?? settings.bind_address);
   if (kind === MYSQL && port !== kind.port) context.files.write(MYSQL_SOCKET, String(port));
 }
 

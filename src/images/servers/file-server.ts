@@ -4,6 +4,7 @@ import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
 import { decoded } from '../../lib/percent-decoded.ts';
+import { isLoopbackOnly, listenAt } from './bind-address.ts';
 import { html, logDate, pathOf, sendResponse, served } from './http-server.ts';
 import { typeOf } from './web.ts';
 
@@ -17,14 +18,15 @@ export function isFileServer(argv: readonly string[]): boolean {
   return COMMAND.test(argv.join(' '));
 }
 
-/** Simplified: it listens on all addresses, whatever `--bind` says. */
 export const fileServer: Program<{ root: string }> = {
   name: 'file-server',
   start(context, argv) {
     const args = argv.join(' ').replace(COMMAND, '');
     const port = Number(/ (\d+)(?= |$)/.exec(args.replace(OPTION, ''))?.[1] ?? DEFAULT_PORT);
-    context.log('stdout', `Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...`);
-    context.sockets.listen(port);
+    const bound = / (?:-b|--bind)[ =](\S+)/.exec(args)?.[1];
+    const address = isLoopbackOnly(context, bound) ? '127.0.0.1' : '0.0.0.0';
+    context.log('stdout', `Serving HTTP on ${address} port ${port} (http://${address}:${port}/) ...`);
+    listenAt(context, port, bound);
     return { root: context.files.resolve(/ (?:-d|--directory)[ =](\S+)/.exec(args)?.[1] ?? '.') };
   },
   request(context, { root }, incoming) {

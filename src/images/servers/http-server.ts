@@ -3,6 +3,7 @@
  * dates and HTML pages.
  */
 
+import { namesSecret } from '../../engine/runtime/compare-login.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { parseReference } from '../../engine/runtime/registry.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
@@ -140,7 +141,9 @@ export function perConfig<Result extends object>(
  */
 export function secretVariable(context: ProgramContext, name: string): string | undefined {
   const file = variable(context, `${name}_FILE`);
-  return variable(context, name) ?? (file === undefined ? undefined : context.files.read(file)?.replace(/\n+$/, ''));
+  const value = variable(context, name);
+  if (value && namesSecret(context.config, value)) context.readsFromFile?.(name);
+  return value ?? (file === undefined ? undefined : context.files.read(file)?.replace(/\n+$/, ''));
 }
 
 /** Returns the numbers of the TCP ports among entries such as `80/tcp`. */

@@ -5,8 +5,8 @@
  */
 import * as v from 'valibot';
 import { SIMULATION_EPOCH_MS, seconds } from '../../engine/kernel/time.ts';
-import type { ProgramContext } from '../../engine/runtime/program.ts';
-import { type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
+import type { ProgramContext, RecordCounts } from '../../engine/runtime/program.ts';
+import { type IncomingRequest, type LoginRefusal, textResponse } from '../../engine/runtime/sockets.ts';
 import type { DriverHeader, SqlAnswer } from '../../lib/clients/psql.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Micros } from '../../protocol/events.ts';
@@ -14,7 +14,7 @@ import type { Connection, Script, ServerData } from '../sql/data.ts';
 import type { Session } from '../sql/session.ts';
 import { sqlEngine } from '../sql/sql.on-demand.ts';
 import { type DatabaseImage, isMariaDb } from './database-images.ts';
-import { jsonObject } from './http-server.ts';
+import { jsonObject, secretVariable } from './http-server.ts';
 import { writeServerData } from './sql-files.ts';
 
 export interface SqlServer {
@@ -26,6 +26,8 @@ export interface SqlServer {
   data: ServerData;
   /** The init files that have not run yet. Null once the data directory is initialized. */
   initFiles: string[] | null;
+  /** The records that the init files have created, if the data directory was initialized in this container. */
+  seeded?: RecordCounts;
   connections: Map<number, Connection & { isDriver?: boolean }>;
   /** The requests that have not been answered, oldest first. One that has its `answer` sleeps until `dueAt`. */
   pending: { id: number; isHeld: boolean; script: Script; answer?: SqlAnswer; dueAt?: Micros }[];
@@ -106,6 +108,23 @@ function refusalOf(
   );
 }
 
+/** Says which part of a refused login is wrong, and how the server came by its own value. */
+function wrongPartOf(
+  context: ProgramContext,
+  { data, file, seeded }: SqlServer,
+  kind: DatabaseImage,
+  login: Login,
+  { code }: SqlAnswer & { ok: false },
+): LoginRefusal {
+  const password = ownValue(data.passwords, login.user);
+  const part = code === '3D000' ? 'database' : password === undefined ? 'user' : 'password';
+  const setting = kind.variableFor(context, part, login.user);
+  const configured = setting && secretVariable(context, setting);
+  const isIgnored = part === 'password' ? configured && configured !== password : configured === login[part];
+  const stored = part === 'password' ? password : undefined;
+  return { part, given: login[part], stored, setting, keptIn: isIgnored && !seeded ? file : undefined };
+}
+
 function respond(context: ProgramContext, id: number, answer: SqlAnswer, isLogged = true): void {
   if (!answer.ok && isLogged) context.log('stderr', `${answer.severity}:  ${answer.message || answer.mysql}`);
   context.sockets.respond(id, textResponse(JSON.stringify(answer)));
@@ -130,7 +149,11 @@ export function receive(
     ? null
     : refusalOf(context, server, kind, login, peer.address, script.notes);
   // A query without text is a readiness check, which a real server does not log.
-  if (refusal) return respond(context, id, refusal, isDriver || text !== '');
+  const isLogin = isDriver || text !== '';
+  if (!refusal) context.sockets.reportLogin?.(id, null);
+  else if (!refusal.ok && !server.initFiles && (isLogin || login.password !== ''))
+    context.sockets.reportLogin?.(id, wrongPartOf(context, server, kind, login, refusal));
+  if (refusal) return respond(context, id, refusal, isLogin);
   // Touches the file first, so that on a lost NFS mount the query waits before it has changed anything.
   context.files.stat(server.file);
   if (!server.connections.has(id))

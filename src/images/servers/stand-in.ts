@@ -12,6 +12,7 @@ import { type AppResponse, httpResponse, type IncomingRequest, textResponse } fr
 import { selfSigned } from '../../lib/tls/pem.ts';
 import { isUsersOwn } from '../catalogue/example-images.ts';
 import { metadataOfImage, originOf } from '../catalogue/metadata.ts';
+import { addressesInArguments, listenAt } from './bind-address.ts';
 import { HEALTH_PATH, reportFailure } from './dependency-calls.ts';
 import { RELAY_PORT, relayResponse, socketMounts } from './docker-socket.ts';
 import {
@@ -35,6 +36,7 @@ interface StandInState {
   ports: number[];
   /** They come from the user's `EXPOSE`, and no definition replaces them. */
   followsExpose: boolean;
+  argv: readonly string[];
   isReady: boolean;
   /** The requests that wait for calls, by their connection. */
   waiting: Record<string, { incoming: IncomingRequest; calls: Dependency[]; left: number }>;
@@ -56,7 +58,13 @@ export const standIn: Program<StandInState> = {
     const definedPorts = behaviourOf(context.config.labels).ports;
     const exposed = definedPorts || context.earlier.includes('standInCode') ? null : exposedByUser(context.image);
     const ports = definedPorts ?? (exposed ? withConfiguredPorts(exposed, context, argv) : portsOf(context, argv));
-    const state: StandInState = { ports: [...ports], followsExpose: exposed !== null, isReady: false, waiting: {} };
+    const state: StandInState = {
+      ports: [...ports],
+      followsExpose: exposed !== null,
+      argv,
+      isReady: false,
+      waiting: {},
+    };
     const startup = metadataFor(context)?.startup ?? 0;
     context.standsIn?.();
     if (context.config.isJob || /^--(version|help)$/.test(argv.at(-1) ?? '')) context.exit(0);
@@ -92,25 +100,25 @@ export const standIn: Program<StandInState> = {
 
 function becomeReady(context: ProgramContext, state: StandInState): void {
   state.isReady = true;
-  listen(context, state.ports);
+  listen(context, state.ports, state.argv);
   openAddressedPorts(context, state);
 }
 
 /** Opens the further ports at which other services call this one, as inferred from their configuration. */
-function openAddressedPorts(context: ProgramContext, { ports, isReady }: StandInState): void {
+function openAddressedPorts(context: ProgramContext, { ports, argv, isReady }: StandInState): void {
   const addressed = (isReady && context.wiring?.[serviceIdOf(context)]?.ports) || [];
   const added = addressed.filter((port) => !ports.includes(port));
   ports.push(...added);
-  listen(context, added);
+  listen(context, added, argv);
 }
 
 function metadataFor({ image }: ProgramContext): ReturnType<typeof metadataOfImage> {
   return image ? metadataOfImage(image) : undefined;
 }
 
-function listen(context: ProgramContext, ports: readonly number[]): void {
+function listen(context: ProgramContext, ports: readonly number[], argv: readonly string[]): void {
   for (const port of ports) {
-    context.sockets.listen(port);
+    listenAt(context, port, addressesInArguments(argv, port));
     context.log('stdout', `${imageName(context)}: listening on port ${port}`);
   }
 }

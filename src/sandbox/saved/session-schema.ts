@@ -10,6 +10,7 @@ import { EARLIER_RULES } from '../../protocol/earlier-rules.ts';
 import { isFaultKind } from '../../protocol/fault-checks.ts';
 import { FIREWALL_OPTIONS, UFW_ACTIONS } from '../../protocol/firewall.ts';
 import { SWARM_PARTS } from '../../protocol/host-files.ts';
+import { EDITS, SLIPS, VALUE_TYPES } from '../../protocol/mismatch.ts';
 import { pageNoteSchema } from '../../protocol/page-note-schema.ts';
 import { decisionsSchema as decisions, startSchema, stringRecord } from '../../protocol/start-schema.ts';
 import { jsonObject } from '../../protocol/untrusted.ts';
@@ -127,6 +128,22 @@ const fileChange = v.variant('kind', [
   v.object({ kind: v.literal('bridge-delete'), device: v.string() }),
 ]);
 
+const valueType = v.picklist(VALUE_TYPES);
+const fileMismatch = v.object({
+  of: v.literal('file'),
+  file: v.string(),
+  line: count(),
+  key: v.optional(v.string()),
+  types: v.optional(v.object({ given: valueType, wanted: valueType, isItem: v.optional(v.boolean()) })),
+  suitsCompose: v.optional(v.boolean()),
+  counterpart: v.optional(v.string()),
+  repair: v.optional(
+    v.object({ is: v.picklist([...SLIPS, ...EDITS]), form: v.optional(v.string()), spaces: v.optional(count()) }),
+  ),
+});
+
+const programMismatch = v.object({ of: v.literal('program'), first: v.string(), needsShell: v.boolean() });
+
 const command = v.string();
 const commandReport = v.variant('is', [
   v.object({
@@ -146,6 +163,7 @@ const commandReport = v.variant('is', [
             isSimilar: v.optional(v.literal(true)),
           }),
         ),
+        mismatch: v.optional(v.variant('of', [fileMismatch, programMismatch])),
         exit: v.optional(count()),
       }),
     ),
@@ -179,6 +197,7 @@ const commandReport = v.variant('is', [
         name: v.string(),
         dependsOn: texts,
         ignored: v.optional(texts),
+        containerName: v.optional(v.string()),
         variables: texts,
         addresses: v.array(v.object({ address: v.string(), port: count() })),
       }),

@@ -1,9 +1,10 @@
 /** Says why Docker refuses a stack: in Docker's words, with the file and line, and with a hint where one helps. */
 import { t } from '@lingui/core/macro';
+import { findSlip } from '../../cli/compose/slips.ts';
 import { SourcePositions } from '../../cli/compose/source-positions.ts';
+import { slipText } from '../../diagnosis/words/mismatches/slip-text.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { notesOnUnread, type Project } from './project.ts';
-import { findSlip } from './slips.ts';
 import { syntaxHints } from './syntax-hints.ts';
 
 /** `find` returns the line in the file. Without it, the line is found from the message. */
@@ -23,7 +24,11 @@ export function refusal(
   const slip = findSlip(text.split(/\r?\n/));
   const line = before + (slip?.line ?? (isSyntax ? positions.inText(Number(named ?? 1)) : find(positions)));
   const words = isSyntax ? message.replace(/\bline (\d+)/g, (_, at) => `line ${Number(at) + before}`) : message;
-  const hints = [...syntaxHints(text, before), slip?.say(line) ?? hintFor(message), ...notesOnUnread(project)];
+  const hints = [
+    ...syntaxHints(text, before),
+    slip ? slipText(slip.is, line).join(' ') : hintFor(message),
+    ...notesOnUnread(project),
+  ];
   const reason = [words, ...hints].filter((part) => part !== '').join('\n');
   if (!isPasted) return new CallError(`${file}:${line}: ${reason}`);
   if (isSyntax) return new CallError(t`Docker cannot deploy this Compose file: ${reason}`);

@@ -1,11 +1,11 @@
 /** Names what editors, documents and chat programs leave in a stack file, which Docker's own error does not name. */
+
 import { t } from '@lingui/core/macro';
 import { readYaml } from '../../cli/compose/read-yaml.ts';
+import { NO_BREAK_SPACE, TAB_INDENTATION, withoutTabs } from '../../cli/compose/slips.ts';
 import { isMapping } from '../../cli/compose/value.ts';
+import { slipText } from '../../diagnosis/words/mismatches/slip-text.ts';
 import { isFence } from '../docker-output/pasted-text.ts';
-
-const NO_BREAK_SPACE = /^[\s-]*([\w.-]+:)?\u00a0/;
-const TAB_INDENTATION = /^[ -]*\t\s*(?=\S)/;
 
 /** Returns the hints for a text that Docker has refused. `before` is the number of lines above it in a paste. */
 export function syntaxHints(text: string, before = 0): string[] {
@@ -16,7 +16,7 @@ export function syntaxHints(text: string, before = 0): string[] {
   };
   const spaces = hint(
     (line) => NO_BREAK_SPACE.test(line),
-    (spaced) => t`Line ${spaced} has a no-break space. YAML needs an ordinary one.`,
+    (line) => slipText('no-break-space', line).join(' '),
   );
   const problem = syntaxProblem(lines);
   if (problem === null) return spaces;
@@ -24,7 +24,7 @@ export function syntaxHints(text: string, before = 0): string[] {
   const isCause = (repair: (line: string) => string): boolean => syntaxProblem(lines.map(repair)) !== problem;
   const unindented = lines.some((line) => isFence(line) && !/^\s/.test(line));
   const hasFence = unindented || isCause((line) => (isFence(line) ? '' : line));
-  const hasTabs = isCause((line) => line.replace(TAB_INDENTATION, (indentation) => indentation.replaceAll('\t', '  ')));
+  const hasTabs = isCause(withoutTabs);
   return [
     ...hint(
       (line) => hasFence && isFence(line) && !(unindented && /^\s/.test(line)),
@@ -32,7 +32,7 @@ export function syntaxHints(text: string, before = 0): string[] {
     ),
     ...hint(
       (line) => hasTabs && TAB_INDENTATION.test(line),
-      (line) => t`Line ${line} is indented with a tab. YAML allows only spaces there, so replace all such tabs.`,
+      (line) => slipText('tab', line).join(' '),
     ),
     ...spaces,
   ];

@@ -117,7 +117,9 @@ export class Publisher {
   }
 
   #withDiagnosis(snapshot: Snapshot): Snapshot {
-    const { story, findings, surprises, earlyCalls, lastAction } = this.#shown.diagnose(snapshot);
+    const diagnosis = this.#shown.diagnose(snapshot);
+    const { story, surprises, earlyCalls, lastAction } = diagnosis;
+    const findings = this.#loaded.routes?.withCopiedFindings(diagnosis) ?? diagnosis.findings;
     return { ...snapshot, story, findings, surprises, earlyCalls, lastAction };
   }
 

@@ -120,6 +120,7 @@ function diffNetwork(before: Partial<NetworkView> = {}, after: Partial<NetworkVi
     ...(before.sample !== after.sample && { sample: after.sample ?? null }),
     ...(before.failedSample !== after.failedSample && { failedSample: after.failedSample ?? null }),
     ...(before.failedRequest !== after.failedRequest && { failedRequest: after.failedRequest ?? null }),
+    ...(before.refusedLogins !== after.refusedLogins && { refusedLogins: after.refusedLogins ?? null }),
     ...(after.requests && before.requests !== after.requests && { requests: after.requests }),
     ...(after.traces && before.traces !== after.traces && { traces: after.traces }),
   };

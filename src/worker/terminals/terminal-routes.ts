@@ -1,12 +1,15 @@
 /** Keeps the routes of a simulation's terminals in step with the playhead, and collects their waits for the pages. */
 
+import type { DiagnosisResult } from '../../diagnosis/diagnosis.ts';
 import { cached } from '../../lib/cached.ts';
 import { deepEqual } from '../../lib/deep-equal.ts';
+import type { Finding } from '../../protocol/finding.ts';
 import type { TypedRequest } from '../../protocol/request-story.ts';
 import type { LiveReads, TerminalWaits } from '../../protocol/terminal-time.ts';
 import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import type { RecordedRun } from '../../sandbox/simulation/recorded-run.ts';
 import type { Shell } from '../../shell/shell.ts';
+import { CopiedFindings } from './copied-findings.ts';
 import { type Playhead, PlayheadRoute } from './playhead-route.ts';
 import type { TerminalSessions } from './terminal-sessions.ts';
 
@@ -21,6 +24,7 @@ export class TerminalRoutes {
   #hasTypedInPast = false;
   #lastHost = '';
   readonly #copiedRequests = new WeakMap<TypedRequest, TypedRequest>();
+  #explained: CopiedFindings | null = null;
 
   constructor(playhead: Omit<Playhead, 'note'>, runner: CommandRunner, terminals: TerminalSessions) {
     this.#playhead = playhead;
@@ -59,6 +63,17 @@ export class TerminalRoutes {
       ref: { ...ref, copyOf },
       run: { ...run, lastFailed },
     }));
+  }
+
+  /** Adds what a copy knows about the latest request, so that it is explained like one sent with time running. */
+  withCopiedFindings({ findings, lastAction }: DiagnosisResult): readonly Finding[] {
+    const { shown } = this.#playhead.travel;
+    const [request, copy] = [this.copiedRequest, this.#routes.get(this.#lastHost)?.copy?.world];
+    if (request && copy && request !== this.#explained?.request)
+      this.#explained = new CopiedFindings(request, copy, shown);
+    if (this.#explained?.holds(shown, lastAction)) return this.#explained.addTo(findings);
+    if (!request) this.#explained = null;
+    return findings;
   }
 
   copiedRun(host: string): RecordedRun | null {

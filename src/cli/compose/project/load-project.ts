@@ -10,6 +10,7 @@ import {
   ParseError,
   type ParseResult,
   parsed,
+  tryParse,
   unparsable,
 } from '../../../lib/go-template/parse-result.ts';
 import { sortedEntries } from '../../../lib/sorted-by.ts';
@@ -22,6 +23,7 @@ import { extrasOf } from '../load-context.ts';
 import { absolutePath } from '../paths.ts';
 import { readYaml } from '../read-yaml.ts';
 import { decode, type Shape } from '../shape.ts';
+import type { ProblemOf } from '../slips.ts';
 import { validate } from '../validate.ts';
 import { isMapping, type Mapping, mappingAt, mappingOf, valueAt } from '../value.ts';
 import { checkConsistency } from './consistency.ts';
@@ -51,17 +53,26 @@ interface ProjectLoader {
   warn: Warn;
 }
 
-/** Loads the project that the options select, with the services of its active profiles. */
+/**
+ * Loads the project that the options select, with the services of its active profiles. `onRefused` gets
+ * the file that breaks the syntax or the schema.
+ */
 export async function loadProject(
   process: Process,
   options: ProjectOptions,
   warn: Warn,
+  onRefused?: (file: string, text: string, problemOf: ProblemOf) => void,
 ): Promise<ParseResult<Project>> {
   try {
     const loading = { process, location: findProject(process, options, warn), warn };
     const files: Sections[] = [];
-    for (const file of loading.location.files)
-      files.push(readSections(loading, file, orThrow(await readInput(process, file))));
+    const problemOf: ProblemOf = (lines) => schemaProblemOf(lines.join('\n'), loading);
+    for (const file of loading.location.files) {
+      const text = orThrow(await readInput(process, file));
+      const sections = tryParse(() => readSections(loading, file, text));
+      if (!sections.ok) onRefused?.(file, text, problemOf);
+      files.push(orThrow(sections));
+    }
     if (files.length === 0) return unparsable('no configuration file provided: not found');
     const project = projectOf(files.reduce(projectShape.merge), options, loading);
     const diagnostic = checkConsistency(project);
@@ -107,6 +118,22 @@ function readSections(loading: ProjectLoader, file: string, text: string): Secti
   const sections = decodeSections(filled);
   const { services } = sections;
   return { ...sections, services: mapValues(services, (_, name) => extendService(loading, file, services, name, [])) };
+}
+
+function schemaProblemOf(text: string, { location }: ProjectLoader): string | null {
+  const problem = tryParse(() => {
+    const config = orThrow(readYaml(text));
+    if (!isMapping(config)) return 'not a mapping';
+    return validate(
+      projectRules,
+      interpolate(
+        config,
+        location.lookup,
+        composeInterpolation(() => {}),
+      ),
+    );
+  });
+  return problem.ok ? problem.value : problem.message;
 }
 
 function decodeSections(config: Mapping): Sections {

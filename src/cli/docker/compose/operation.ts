@@ -8,9 +8,13 @@
 import { quote } from '../../../lib/go-template/go-strconv.ts';
 import { formatDate } from '../../../lib/text/date-format.ts';
 import type { Process } from '../../../shell/process.ts';
+import { fileMismatchOf } from '../../compose/file-mismatch.ts';
+import { keyMisfit } from '../../compose/key-misfit.ts';
 import { loadProject } from '../../compose/project/load-project.ts';
 import type { Project } from '../../compose/project/project.ts';
+import { projectRules } from '../../compose/project/schema.ts';
 import { withoutUnused, withSelected } from '../../compose/project/selection.ts';
+import type { ProblemOf } from '../../compose/slips.ts';
 import { CommandFailure, type DockerClient, orFail } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { createProgress, type Progress, type ProgressMode } from './progress.ts';
@@ -47,7 +51,11 @@ export async function projectOf(context: CommandContext, services: readonly stri
     envFiles: flags.get(projectFlags.envFile),
     directory: flags.get(projectFlags.directory),
   };
-  const project = orFail(await loadProject(process, options, warnOn(process)));
+  const reportLine = (file: string, text: string, problemOf: ProblemOf): void => {
+    context.reports.recordMismatch(fileMismatchOf(file, text, problemOf, 'compose'));
+    context.reports.recordUsageError(keyMisfit(problemOf([text]) ?? '', [], projectRules));
+  };
+  const project = orFail(await loadProject(process, options, warnOn(process), reportLine));
   const selected = orFail(withSelected(project, services));
   return flags.get(projectFlags.allResources) ? selected : withoutUnused(selected);
 }

@@ -6,6 +6,7 @@
 
 import { validateImage } from '../../../docker/image-reference.ts';
 import type { Misfit, Omissions } from '../../../protocol/command-report.ts';
+import { fileMismatchOf } from '../../compose/file-mismatch.ts';
 import { keyMisfit } from '../../compose/key-misfit.ts';
 import { loadStackFiles } from '../../compose/load.ts';
 import type { LoadContext } from '../../compose/load-context.ts';
@@ -17,6 +18,7 @@ import {
   propertyNotes,
   unsupportedProperties,
 } from '../../compose/property-notes.ts';
+import { stackProblemOf } from '../../compose/slips.ts';
 import { readStackFiles, type StackSource } from '../../compose/source-files.ts';
 import type { StackFile } from '../../compose/stack-file.ts';
 import type { VariableUse } from '../../compose/variable-uses.ts';
@@ -27,8 +29,8 @@ import { composeFiles, skipInterpolation } from './deploy-flags.ts';
 
 /** `docker stack config`. */
 export async function printStackFiles(context: CommandContext): Promise<number> {
-  const { flags, process } = context;
-  const source = orFail(await readStackFiles(process, flags.get(composeFiles)));
+  const { flags } = context;
+  const source = orFail(await readSource(context));
   const options = { skipInterpolation: flags.get(skipInterpolation) };
   const stack = loadStackFiles(source.files, source.context, options);
   if (!stack.ok) {
@@ -50,8 +52,7 @@ export interface DeployableStack {
 }
 
 export async function loadForDeployment(context: CommandContext): Promise<ParseResult<DeployableStack>> {
-  const { flags, process } = context;
-  const source = await readStackFiles(process, flags.get(composeFiles));
+  const source = await readSource(context);
   if (!source.ok) return source;
   const configs = source.value.files.map(({ config }) => config);
   const stack = loadStackFiles(source.value.files, source.value.context);
@@ -78,11 +79,23 @@ export async function loadForDeployment(context: CommandContext): Promise<ParseR
   });
 }
 
-/** Tells the page why the files did not load: variables that only `.env` sets, a wrong key or an unset variable. */
+const readSource = ({ flags, process, reports }: CommandContext): Promise<ParseResult<StackSource>> =>
+  readStackFiles(process, flags.get(composeFiles), (name, text) =>
+    reports.recordMismatch(fileMismatchOf(name, text, stackProblemOf, 'stack')),
+  );
+
+/** Tells the page why the files did not load: variables that only `.env` sets, an unset variable or a wrong line. */
 function reportCause({ reports }: CommandContext, source: StackSource, message: string): void {
-  reports.recordMissingVariables(neededFromDotEnv(source));
-  const configs = source.files.map(({ config }) => config);
-  reports.recordUsageError(keyMisfit(message, configs) ?? neededVariable(source));
+  const { files, context } = source;
+  const unread = neededFromDotEnv(source);
+  const configs = files.map(({ config }) => config);
+  const misfit = keyMisfit(message, configs) ?? neededVariable(source);
+  reports.recordMissingVariables(unread);
+  reports.recordUsageError(misfit);
+  if (unread.length > 0 || misfit?.is === 'variable') return;
+  const problemOf = (lines: readonly string[]): string | null => stackProblemOf(lines, context);
+  const refused = files.find(({ text = '' }) => problemOf([text]) !== null);
+  reports.recordMismatch(refused && fileMismatchOf(refused.name, refused.text ?? '', problemOf, 'stack'));
 }
 
 /** Stand-in values for unset variables, tried in turn: a number, a name, a duration and a path. */

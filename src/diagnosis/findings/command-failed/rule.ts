@@ -6,7 +6,7 @@ import { machineSubject, type Rule } from '../rule.ts';
 export const commandFailed: Rule<'command-failed'> = (situation, found) => {
   const failed = lastFailure(situation).command;
   const machine = failed && situation.machineNamed(failed.host);
-  if (!machine || found.withCode('command-refused').length > 0) return [];
+  if (!machine || failed.hadNoEffect || found.withCode('command-refused').length > 0) return [];
   const { command, message, exit = null, at } = failed;
   const figures = { command, message: shortErrorOf(message), exit };
   return [{ severity: 'note', subject: machineSubject(machine), since: at, figures }];

@@ -4,6 +4,9 @@ import type { Explanation } from '../../words/findings/words.ts';
 
 type InputError =
   | 'misfit'
+  | 'empty-list'
+  | 'swarm-object'
+  | 'service-as-container'
   | 'outside-deploy'
   | 'no-daemon'
   | 'no-file'
@@ -43,15 +46,15 @@ function causeOf(reason: InputError, name: string, kind: string): string {
     case 'yaml-syntax':
       return t`The YAML breaks near line ${name}: check the quotes, the space after each colon, and the indentation, which allows no tabs.`;
     case 'wrong-type':
-      if (kind === 'list') return t`\`${name}\` takes a list, with a dash and a space before each item.`;
-      return kind === 'mapping'
-        ? t`\`${name}\` takes \`key: value\` lines without dashes, indented below it.`
-        : t`\`${name}\` takes a text, so put its value in quotes.`;
+      return t`The value of \`${name}\` has the wrong type.`;
     case 'undeclared': {
       const section = `${kind}s:`;
       return t`A service uses ${name}, which the file also has to declare under a top-level \`${section}\`.`;
     }
-    // `misfit-words.ts` explains these.
+    // `misfit-words.ts` and `words/mismatches` explain these.
+    case 'empty-list':
+    case 'swarm-object':
+    case 'service-as-container':
     case 'misfit':
     case 'outside-deploy':
       return '';

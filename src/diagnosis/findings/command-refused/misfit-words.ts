@@ -50,10 +50,7 @@ function formText({ is, isSimilar, message, ...misfit }: Misfit & { message: str
     return t`The first word after the options and their values has to be ${form}, with a lowercase name.`;
   if (is === 'newer-key') return t`${form} allows it.`;
   if (is === 'variable') return t`Docker reads it from the shell, after ${form}.`;
-  if (is === 'key')
-    return misfit.form
-      ? t`The keys there are ${form}.`
-      : t`Check its indentation, and whether only \`docker compose\` knows it.`;
+  if (is === 'key') return misfit.form ? t`The keys there are ${form}.` : t`Check its spelling and its indentation.`;
   if (misfit.form) return t`The form is ${form}.`;
   return is === 'command' || is === 'option' ? t`${help} lists them all.` : t`Docker says: ${error}.`;
 }

@@ -37,21 +37,6 @@ function counterpartText(given: string, name: string): string {
   return option ? t`Use \`${option}\` in place of \`${name}\`.` : t`The option \`${name}\` belongs to \`${command}\`.`;
 }
 
-/** Returns the command that does to a service what this one does to a container, if there is one. */
-function serviceCommandFor(command: string, service: string): string | null {
-  const verb = command.split(' ').at(-1) ?? '';
-  if (['rm', 'logs', 'inspect', 'update'].includes(verb)) return `docker service ${verb} ${service}`;
-  if (verb === 'restart') return `docker service update --force ${service}`;
-  return ['start', 'stop', 'kill'].includes(verb) ? 'docker service scale' : null;
-}
-
-/** Explains a `docker stack` command that was given the name of a service. */
-function serviceAsStack(command: string, name: string): Explanation {
-  const verb = command.split(' ').at(-1) ?? '';
-  const instead = verb === 'services' ? 'docker service ls' : `docker service ${verb} ${name}`;
-  return explain(t`${name} is a service and not a stack, so use \`${instead}\`.`, null, 'docker stack ls');
-}
-
 function pruneText(command: string, node: string): string {
   if (command.includes(' volume '))
     return t`It removes only unused volumes on ${node}, and named ones only with \`--all\`.`;
@@ -67,17 +52,7 @@ function pruneText(command: string, node: string): string {
  * them, such as the service that uses a port.
  */
 export function explainRefusal(
-  {
-    command,
-    reason,
-    names,
-    user,
-    similar,
-    manager,
-    isOnLaptop,
-    hasAutolock,
-    isService,
-  }: FindingFigures['command-refused'],
+  { command, reason, names, user, similar, manager, isOnLaptop, hasAutolock }: FindingFigures['command-refused'],
   node: string,
 ): Explanation {
   const name = shortList(names);
@@ -293,7 +268,6 @@ export function explainRefusal(
         t`Use the whole ID that \`docker node ls\` shows.`,
       );
     case 'empty-stack':
-      if (isService) return serviceAsStack(command, name);
       return explain(
         orSimilar(t`The swarm has no matching service in a stack named ${name}.`),
         t`Check the name of the stack, and any filter.`,
@@ -322,7 +296,6 @@ export function explainRefusal(
         node,
       );
     case 'no-stack':
-      if (isService) return serviceAsStack(command, name);
       return explain(
         orSimilar(t`The swarm has no task of a stack named ${name}.`),
         t`Check the name of the stack, and that it wants any replicas. For a single service, run \`docker service ps ${name}\`.`,
@@ -351,16 +324,6 @@ export function explainRefusal(
         'docker ps -a',
         node,
       );
-    case 'service-as-container': {
-      const instead = serviceCommandFor(command, name);
-      return explain(
-        instead
-          ? t`${name} is a service, not a container, so use \`${instead}\`.`
-          : t`${name} is a service, not a container, so use a name from \`docker ps\`.`,
-        t`On a manager, use a command for services, such as \`docker service logs ${name}\`. On the task's node, use a name that \`docker ps\` shows.`,
-        `docker service ps ${name}`,
-      );
-    }
     case 'no-volume':
       return explain(
         orSimilar(t`${node} has no volume named ${name}, and cannot see those of other nodes.`),

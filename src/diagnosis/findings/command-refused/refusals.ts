@@ -1,5 +1,5 @@
 /** Classifies the commonest errors of `docker` commands by their message, for the `command-refused` rule. */
-import { type CommandError, type Misfit, onlyReads } from '../../../protocol/command-report.ts';
+import { type CommandError, LISTS, type Misfit, onlyReads } from '../../../protocol/command-report.ts';
 import type { Refusal } from '../../../protocol/finding.ts';
 import { counterpartOf } from './misplaced-options.ts';
 
@@ -48,6 +48,8 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
   ['no-stack', /^nothing found in stack: (?<name>\S+)/],
   ['empty-stack', /^Nothing found in stack: (?<name>\S+)/],
   ['has-role', /^Node (?<name>\S+) is already a (?<user>manager|worker)\.$/],
+  ['empty-list', /^$/, LISTS],
+  ['swarm-object', /^unsupported external (secret|config) (?<name>\S+)/],
   ['nothing-to-prune', /^(Total reclaimed space: .*)?$/, / prune$/],
   ['has-state', /^$/, / (start|stop)$/],
   ['no-project', /^Warning: No resource found to remove for project "(?<name>[^"]*)"/],
@@ -84,7 +86,7 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
   ['depends-on-condition', /depends_on must be a list/, /^docker stack /],
   ['not-simulated', /not (be )?(simulated|modelled)/],
   ['no-daemon', /Cannot connect to the Docker daemon/],
-  ['no-program', /executable file not found/],
+  ['no-program', /executable file not found|exec: ".*": stat /],
   ['no-file', /\b(open|lstat) (?<name>\S+): no such file or directory|^No such file or directory$/],
   ['no-name', /^(NXDOMAIN|Name or service not known|bad address)$/],
   ['shell-syntax', /^syntax error$/],
@@ -96,7 +98,7 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
 /** Returns null for an error that has no explanation beyond its own words. */
 export function refusalOf(
   command: string,
-  { message, variables, misfit }: CommandError,
+  { message, variables, misfit, mismatch }: CommandError,
 ): { reason: Refusal; names: readonly string[]; user: string; misfit?: Misfit } | null {
   if (variables) return { reason: 'env-not-read', names: variables, user: '' };
   // Matches `unknown flag: --link` and `unknown shorthand flag: 'v' in -v`.
@@ -109,6 +111,8 @@ export function refusalOf(
     return { reason, names: name ? [name] : [], user };
   }
   if (misfit) return { reason: reasonOf(misfit), names: misfit.word ? [misfit.word] : [], user: '', misfit };
+  if (mismatch?.of === 'program') return { reason: 'no-program', names: [], user: '' };
+  if (mismatch) return { reason: mismatch.types ? 'wrong-type' : 'misfit', names: [], user: '' };
   return message === 'command not found' ? { reason: 'no-command', names: [], user: '' } : null;
 }
 

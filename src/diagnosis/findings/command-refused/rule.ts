@@ -1,4 +1,5 @@
 /** The latest command does not fit its definition, failed with a well-known error, or had no effect. */
+import { programMismatchIn } from '../../../docker/program-mismatch.ts';
 import type { Refusal } from '../../../protocol/finding.ts';
 import type { MachineView, ServiceView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
@@ -7,6 +8,7 @@ import type { Situation } from '../../facts/situation/situation.ts';
 import { lastFailure } from '../last-failure.ts';
 import { type FindingSet, machineSubject, type Rule } from '../rule.ts';
 import { refusalOf, shortErrorOf } from './refusals.ts';
+import { scopeMismatchOf } from './scope.ts';
 import { similarName } from './similar-name.ts';
 
 /** A name with fewer characters may be the beginning of an ID by chance. */
@@ -48,9 +50,10 @@ export const commandRefused: Rule<'command-refused'> = (situation, found) => {
   const names = refusal.names.map(
     (name) => serviceNameOf(name) ?? hostOf(name) ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
   );
-  const isService = !isOtherSwarm && snapshot.services.some(({ name }) => name === names[0]);
-  const isOfStack = reason === 'no-stack' || reason === 'empty-stack';
-  const isStack = snapshot.services.some(({ stack }) => stack === names[0]);
+  const scope = isOtherSwarm ? undefined : scopeMismatchOf(reason, command, names[0] ?? '', machine, situation);
+  if (reason === 'empty-list' && !scope) return [];
+  const isService = scope?.is === 'service';
+  const mismatch = failed.mismatch ?? programMismatchIn(failed.message) ?? scope;
   const similar = !isOtherSwarm && similarName(reason, names[0] ?? '', machine, snapshot);
   const manager = reason === 'no-swarm' && anyManager(situation);
   return [
@@ -67,7 +70,8 @@ export const commandRefused: Rule<'command-refused'> = (situation, found) => {
         ...(isOtherSwarm && { isElsewhere: isOtherSwarm }),
         ...(refusal.misfit && { misfit: { ...refusal.misfit, message: shortErrorOf(failed.message) } }),
         ...(similar && { similar }),
-        ...(isService && isOfStack && !isStack && { isService }),
+        ...(isService && reason !== 'no-container' && { isService }),
+        ...(mismatch && { mismatch }),
         ...(failed.hadNoEffect && { noEffect: failed.message }),
         ...(failed.isPartial && { isPartial: true }),
         ...(manager && { manager }),

@@ -1,8 +1,10 @@
 /** The user-facing text for the finding that a service's tasks keep exiting. `figures` is the data from rule.ts. */
+
 import { t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { exitExplanation } from '../../words/findings/task-words.ts';
-import type { Explanation, FindingTextBuilder } from '../../words/findings/words.ts';
+import type { Explanation, FindingText, FindingTextBuilder } from '../../words/findings/words.ts';
+import { explainMismatch } from '../../words/mismatches/mismatch-text.ts';
 import { taskName } from '../../words/names.ts';
 import { shortList } from '../../words/wording.ts';
 
@@ -19,8 +21,22 @@ export const words: FindingTextBuilder<'crash-loop'> = ({ subject: { name: servi
           : t`${task} keeps exiting with code ${exitCode}.`,
     ...exitExplanation(figures),
     ...(reason.is === 'error' && { command: `docker service logs ${service}`, ...dependencyAdvice(figures) }),
+    ...(reason.is === 'error' && !figures.isRecovering && wrongCallText(task, figures)),
   };
 };
+
+/** A call to a wrong name or port says more than the log, which moves to the details. */
+function wrongCallText(
+  task: string,
+  { mismatch, unreached: target, log }: FindingFigures['crash-loop'],
+): Partial<FindingText> {
+  if (!mismatch || !target) return {};
+  return {
+    symptom: t`${task} keeps exiting after it fails to call ${target}.`,
+    ...explainMismatch(mismatch),
+    details: log && t`Its log says: “${log}”`,
+  };
+}
 
 /** Adds advice about a dependency. A failed request need not be the reason for the exit, so the cause stays. */
 function dependencyAdvice(figures: FindingFigures['crash-loop']): Partial<Explanation> {

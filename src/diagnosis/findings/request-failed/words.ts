@@ -1,9 +1,11 @@
 /** The user-facing text for the finding that the user's request has failed. `figures` is the data from rule.ts. */
+
 import { t } from '@lingui/core/macro';
-import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { FindingFigures, RequestEnd } from '../../../protocol/finding.ts';
+import type { Remedy } from '../../words/findings/remedy.ts';
 import { loopbackAdvice } from '../../words/findings/task-words.ts';
 import { type FindingTextBuilder, sentences } from '../../words/findings/words.ts';
+import { explainMismatch } from '../../words/mismatches/mismatch-text.ts';
 import { addressName, containerTitle, staleAddressText } from '../../words/names.ts';
 import { dropDetailText, dropReasonText } from '../../words/reasons.ts';
 import { quoted, shortList } from '../../words/wording.ts';
@@ -63,16 +65,14 @@ function endText(end: RequestEnd): string {
       return t`The caller shares no user-defined network with ${service}, so that name does not resolve.`;
     case 'name-without-tasks':
       return t`${service} has no running task, so it is not in DNS.`;
-    case 'name-unknown': {
-      const { similar } = end;
-      return similar ? t`Did you mean ${similar}?` : t`That name is unknown on the caller's networks.`;
-    }
+    case 'name-unknown':
+      return explainMismatch(end.mismatch).cause;
     case 'default-bridge':
       return t`The default bridge network does not resolve the names of containers.`;
     case 'loopback':
       return t`In a container, localhost is that container itself, where nothing listens on that port.`;
     case 'refused':
-      return refusalText(end.refusal);
+      return explainMismatch({ of: 'address', refusal: end.refusal }).cause;
     case 'unpublished': {
       const [node, port] = [end.node, String(end.port)];
       return t`Nothing publishes port ${port} on ${node}.`;
@@ -105,18 +105,11 @@ function statusText(status: number): string {
     : t`The program reports an error that Swarm does not see.`;
 }
 
-function refusalText(refusal: ContainerRefusal): string {
-  if (refusal.is === 'old-task') return t`It reached a task that was started before that port was published.`;
-  if (refusal.is === 'loopback')
-    return t`It reached a container whose program listens only on 127.0.0.1, not on 0.0.0.0.`;
-  if (refusal.is !== 'other-port') return t`It reached a container in which no program was listening.`;
-  const [port, ports] = [String(refusal.port), shortList(refusal.listening.map(String))];
-  return refusal.followsExpose
-    ? t`It reached port ${port} of a stand-in, which listens only on ${ports} because of EXPOSE in your Dockerfile.`
-    : t`It reached port ${port} of a container whose program listens on ${ports}.`;
-}
-
-function remedyOf({ is }: RequestEnd): string | null {
+function remedyOf(end: RequestEnd): Remedy {
+  const { is } = end;
+  if (is === 'name-unknown' && end.mismatch.meant) return explainMismatch(end.mismatch).remedy;
+  if (is === 'refused' && (end.refusal.is === 'loopback' || end.refusal.is === 'other-port'))
+    return explainMismatch({ of: 'address', refusal: end.refusal }).remedy;
   if (is === 'loopback') return loopbackAdvice();
   return is === 'name-apart' || is === 'default-bridge'
     ? t`Attach both to a network that you have created, and call the other by its name. Services need an overlay network.`

@@ -29,7 +29,7 @@ testSentences([
       '!power-off node4',
       'wait 8',
     ],
-    says: /port 81 fail\. They arrive at port 8080 /,
+    says: /port 81 fail\. The call reached port 8080 /,
   },
   {
     name: 'a frozen node misses an update',
@@ -72,7 +72,7 @@ testSentences([
   {
     name: 'an update brings a wrong target port',
     moves: [docker('service update -d --publish-rm 80 --publish-add 80:8080 web'), 'wait 20'],
-    says: /port 80 fail\. They arrive at port 8080 /,
+    says: /port 80 fail\. The call reached port 8080 /,
   },
   {
     name: 'a task is killed beside a wrong target port',
@@ -82,7 +82,7 @@ testSentences([
       '{{host:web}}: docker kill $(docker ps -q)',
       'wait 1',
     ],
-    says: /port 80 fail\. They arrive at port 81 /,
+    says: /port 80 fail\. The call reached port 81 /,
     never: /fewer working tasks/,
   },
   {
@@ -105,7 +105,7 @@ testSentences([
       docker('service update -d --health-cmd false --health-interval 2s web'),
       'wait 40',
     ],
-    says: /port 80 fail\. They arrive at port 8080 of a task, whose program listens on port 80\./,
+    says: /port 80 fail\. The call reached port 8080 of a container whose program listens on 80\./,
     never: /Requests to web are failing as a result/,
   },
   {
@@ -116,13 +116,13 @@ testSentences([
       '{{host:web}}: docker pause $(docker ps -q)',
       'wait 10',
     ],
-    says: /port 80 fail\. They arrive, but no program listens/,
+    says: /port 80 fail\. The call reached a container in which no program was listening/,
     never: /fewer working tasks/,
   },
   {
     name: 'a new port reaches tasks that a slow update has not replaced',
     moves: [docker('service update -d --publish-add 81:80 --update-delay 5m web'), 'wait 40'],
-    says: /port 81 fail\. Some reach an old task, which was started before that port was published\./,
+    says: /port 81 fail\. The call reached a task that was started before that port was published\./,
     never: /no program listens/,
   },
   {
@@ -266,7 +266,7 @@ testSentences([
     name: 'a service that publishes no port listens on another',
     start: 'voting-app',
     moves: [docker('service update -d --image nginx redis'), 'wait 50'],
-    says: /listens on port 80\. (?!A published port)/,
+    says: /listens on 80\. (?!A published port)/,
   },
   {
     name: 'a firewall blocks encrypted overlay traffic',
@@ -398,7 +398,7 @@ testSentences([
       ),
       'wait 25',
     ],
-    says: /listens on port 6379\. Call the port on which the program listens/,
+    says: /listens on 6379\. Call the port on which the program listens/,
   },
   {
     name: 'the next attempt of a crash loop runs',

@@ -22,6 +22,7 @@ import {
   lacksTasks,
   shareNetwork,
 } from '../failure-causes.ts';
+import { nameMismatchOf } from '../name-mismatch.ts';
 import { type FindingEntry, type FindingSet, type Rule, serviceSubject } from '../rule.ts';
 
 /** Without a known cause, it takes this many failures, and they count for less time once a request has succeeded. */
@@ -72,6 +73,7 @@ type Figures = FindingFigures['requests-failing'];
 /** Describes who called which address, and how the requests ended. */
 function runFigures(run: FailureRun, { from, target }: ConnectionView, situation: Situation): Figures {
   const owners = from && ownersOf(situation.snapshot, target.host, run.via ?? null);
+  const caller = run.reason === 'name not found' && situation.serviceWithId(from?.id);
   return {
     from: from?.name ?? null,
     target: target.host,
@@ -80,6 +82,7 @@ function runFigures(run: FailureRun, { from, target }: ConnectionView, situation
     reason: run.drop ?? run.reason,
     detail: run.detail,
     ...(run.refusal && { refusal: run.refusal }),
+    ...(caller && { mismatch: nameMismatchOf(target.host, caller, situation.snapshot) }),
     ...(owners && { owners }),
     ...(!from && otherHost(run, situation)),
     ...(!from && run.via && { via: run.via }),

@@ -1,13 +1,14 @@
 /** The user-facing text for the finding that requests to a service keep failing. `figures` is the data from rule.ts. */
-import { plural, t } from '@lingui/core/macro';
-import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
+
+import { t } from '@lingui/core/macro';
 import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
 import { isBehind } from '../../../protocol/finding.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
-import type { FindingTextBuilder } from '../../words/findings/words.ts';
+import type { Remedy } from '../../words/findings/remedy.ts';
+import type { Explanation, FindingTextBuilder } from '../../words/findings/words.ts';
+import { explainMismatch } from '../../words/mismatches/mismatch-text.ts';
 import { addressName, staleAddressText } from '../../words/names.ts';
 import { dropDetailText, dropReasonText } from '../../words/reasons.ts';
-import { shortList } from '../../words/wording.ts';
 
 export const words: FindingTextBuilder<'requests-failing'> = ({ subject: { name: service }, figures }, cause) => {
   const { from, target, detail } = figures;
@@ -24,7 +25,7 @@ export const words: FindingTextBuilder<'requests-failing'> = ({ subject: { name:
     figures.reason === 'overloaded' ||
     figures.reason === 'name not found' ||
     detail?.code === 'firewall';
-  const ownRemedy = (): string => (stale ? staleRemedy(service) : failureRemedy(figures));
+  const ownRemedy = (): Remedy => (stale ? staleRemedy(service) : failureRemedy(figures));
   return {
     symptom:
       from === null
@@ -44,33 +45,20 @@ export const words: FindingTextBuilder<'requests-failing'> = ({ subject: { name:
 const staleRemedy = (service: string): string =>
   t`A program that looks up a name only at its start needs a restart, as with \`docker service update --force ${service}\`. To prevent this, let it look up the name again.`;
 
-function refusalText(refusal: ContainerRefusal): string {
-  if (refusal.is === 'old-task') return t`Some reach an old task, which was started before that port was published.`;
-  if (refusal.is === 'loopback')
-    return t`They arrive, but the program listens only on 127.0.0.1, inside its container.`;
-  if (refusal.is !== 'other-port') return t`They arrive, but no program listens on the target port.`;
-  const [port, ports] = [String(refusal.port), shortList(refusal.listening.map(String))];
-  if (refusal.followsExpose)
-    return t`They arrive at port ${port} of a stand-in, which listens only on ${ports} because of EXPOSE in your Dockerfile.`;
-  return plural(refusal.listening.length, {
-    one: `They arrive at port ${port} of a task, whose program listens on port ${ports}.`,
-    other: `They arrive at port ${port} of a task, whose program listens on ports ${ports}.`,
-  });
+/** Explains a wrong port or name. */
+function mismatchText({ refusal, mismatch, target }: FindingFigures['requests-failing']): Explanation {
+  return explainMismatch(refusal ? { of: 'address', refusal } : (mismatch ?? { of: 'name', given: target, known: [] }));
 }
 
-function failureRemedy({ reason, detail, refusal, isUnlearned, isByName }: FindingFigures['requests-failing']): string {
+function failureRemedy(figures: FindingFigures['requests-failing']): Remedy {
+  const { reason, detail, refusal, isUnlearned, isByName } = figures;
   if (refusal?.is === 'other-port' && isByName)
     return t`A published port does not apply to a call by service name. Call the port on which the program listens, and check that the image is the right one.`;
-  if (refusal?.is === 'other-port')
-    return t`Call the port on which the program listens, or make it the target port. Check that the image is the right one.`;
-  if (refusal?.is === 'loopback') return t`Make the program listen on 0.0.0.0.`;
-  if (refusal)
-    return t`Its program may still be starting. Give the service a health check, so that it gets requests only once it is ready.`;
+  if (refusal) return mismatchText(figures).remedy;
   if (reason === 'overloaded') return t`Give the service more CPU time, or make each request cheaper.`;
   if (isUnlearned)
     return t`Gossip carries that news, which can take a minute. If it lasts, check port 7946 between the nodes.`;
-  if (reason === 'name not found')
-    return t`Check that a service has that name and a running task, and that both are on the same overlay network.`;
+  if (reason === 'name not found') return mismatchText(figures).remedy;
   if (detail?.code === 'firewall') {
     const { node } = detail;
     return t`Allow that traffic in the firewall of ${node}.`;
@@ -82,12 +70,12 @@ function failureRemedy({ reason, detail, refusal, isUnlearned, isByName }: Findi
 function failureCause(figures: FindingFigures['requests-failing'], cause: Finding | undefined): string {
   const { reason, detail, refusal, isUnlearned, isRemoved, hasOnlyOldTasks, hasNewAttempt } = figures;
   if (isRemoved && !cause) return t`A service of that name has been removed.`;
-  if (refusal) return refusalText(refusal);
+  if (refusal) return mismatchText(figures).cause;
   const result = dropReasonText(reason);
   const seen = detail ? dropDetailText(detail) : t`Result: ${result}.`;
   if (!cause && isUnlearned)
     return t`The service runs on a shared network, but the caller's node has not learned of its tasks.`;
-  if (!cause && reason === 'name not found') return t`That name is unknown on the caller's networks.`;
+  if (!cause && reason === 'name not found') return mismatchText(figures).cause;
   if (!cause) return seen;
   const { name: service } = cause.subject;
   const node = service;

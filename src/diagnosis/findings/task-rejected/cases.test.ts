@@ -29,7 +29,7 @@ testSentences([
   {
     name: 'a command and its arguments are quoted together',
     moves: [docker('service create -d --name p alpine "sleep 1000"'), 'wait 20'],
-    says: /^p\.1 cannot be started\. Its image has no program named sleep 1000\.\n.*without quotes/,
+    says: /^p\.1 cannot be started\. The quoted "sleep …" is taken as one program's name.*\n.*remove the quotes/,
   },
   {
     name: 'a container holds the port of a global service',

@@ -1,11 +1,14 @@
 /** The user-facing text for the finding that a task's container cannot start. `figures` is the data from rule.ts. */
+
 import { plural, t } from '@lingui/core/macro';
 import { REGISTRY_ON_HOST } from '../../../docker/image-reference.ts';
+import { programMismatchIn } from '../../../docker/program-mismatch.ts';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { bindAdvice, loginAdvice, platformAdvice, registryAdvice } from '../../words/container-remedies.ts';
 import { errorText, shortImageName } from '../../words/docker-terms.ts';
 import { runCommand } from '../../words/findings/remedy.ts';
 import { type Explanation, explanationOf, type FindingTextBuilder } from '../../words/findings/words.ts';
+import { explainMismatch } from '../../words/mismatches/mismatch-text.ts';
 import { taskName } from '../../words/names.ts';
 
 export const words: FindingTextBuilder<'task-rejected'> = ({ subject: { name: service }, figures }) => {
@@ -107,12 +110,14 @@ function rejection(
         remedy: t`If it still is, free space on ${node}.`,
       };
     case null: {
+      const mismatch = programMismatchIn(message);
+      if (mismatch) return explainMismatch(mismatch);
       const program = /exec: "(.+)": (executable file not found|stat .* no such file)/.exec(error)?.[1];
       if (!program)
         return { cause: t`Last error: “${error}”.`, remedy: t`Update the service to correct what the error names.` };
       return {
         cause: t`Its image has no program named \`${program}\`.`,
-        remedy: t`Name a program that the image has, without quotes around it and its arguments together.`,
+        remedy: t`Name a program that the image has.`,
       };
     }
   }

@@ -1,12 +1,16 @@
 /** The user-facing text for the finding that a task fails its health check. `figures` is the data from rule.ts. */
+
 import { t } from '@lingui/core/macro';
+import { programMismatchIn } from '../../../docker/program-mismatch.ts';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { FindingTextBuilder } from '../../words/findings/words.ts';
+import { explainMismatch } from '../../words/mismatches/mismatch-text.ts';
 import { taskName } from '../../words/names.ts';
 
 export const words: FindingTextBuilder<'unhealthy'> = ({ figures }) => {
   const { task: name, node, stopped, output } = figures;
   const task = taskName(name, node);
+  const mismatch = programMismatchIn(output);
   const effect =
     stopped > 0
       ? t`Swarm replaces an unhealthy task, and sends no requests to a new one until it is healthy.`
@@ -18,7 +22,7 @@ export const words: FindingTextBuilder<'unhealthy'> = ({ figures }) => {
         : stopped === 1
           ? t`${task} was stopped as unhealthy.`
           : t`${task} fails its health check.`,
-    cause: output ? t`The check says: “${output}”` : effect,
+    cause: mismatch ? explainMismatch(mismatch).cause : output ? t`The check says: “${output}”` : effect,
     details: output && effect,
     ...(node && stopped === 0 && { command: 'docker ps', host: node }),
     remedy: healthRemedy(figures),

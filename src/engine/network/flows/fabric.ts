@@ -15,10 +15,11 @@
  */
 
 import { memoized } from '../../../lib/memoized.ts';
+import { isIpv4 } from '../../../lib/subnets.ts';
 import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
-import type { DropReason, FlowView, LoadView, PacketStage } from '../../../protocol/network-view.ts';
+import type { DropReason, FlowOrigin, FlowView, LoadView, PacketStage } from '../../../protocol/network-view.ts';
 import type { RequestRef } from '../../../protocol/request-story.ts';
 import { faultOfDrop } from '../../hardware/fault-origins.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
@@ -33,6 +34,7 @@ import type {
   AppResponse,
   FlowFailureReason,
   FlowResult,
+  LoginRefusal,
   ResolveResult,
   Transport,
 } from '../../runtime/sockets.ts';
@@ -45,13 +47,14 @@ import type { Sandbox } from '../node-state.ts';
 import { resolveName } from '../resolver.ts';
 import { AddressFallback } from './address-fallback.ts';
 import { ConnectionLog, hopEndOf } from './connection-log.ts';
-import { noteOutcome } from './failed-requests.ts';
+import { failedLookup, noteOutcome } from './failed-requests.ts';
 import { FlowLog } from './flow-log.ts';
 import { endText, type FabricState, type Flow, type PacketContent, type Path, type Transit } from './flow-state.ts';
 import { flowRefs, HopRecorder, noteDrop } from './hop-recorder.ts';
 import { refreshEntry } from './idle-timeout.ts';
 import { type ClientTargets, LoadGenerators, type Responder } from './load-generators.ts';
 import { EMPTY_HEADER, originMachine, pathFrom, startTransit, viewOf } from './packets.ts';
+import { withLogin } from './refused-logins.ts';
 import { noteUpstream } from './relays.ts';
 import { RequestTap } from './request-tap.ts';
 import { RequestTraces } from './request-traces.ts';
@@ -336,6 +339,19 @@ export class Fabric {
     flow.state = 'back';
     this.traces.answering(flow, response, this.kernel.now);
     this.sendPacket(flow, 'back', { kind: 'answer', response });
+  }
+
+  /** A program that the user started in a container has looked up a name. */
+  lookedUp(origin: FlowOrigin & { kind: 'container' }, answer: ResolveResult): void {
+    this.log.lookedUp(origin, answer, this.now);
+    if (!answer.ok && answer.reason === 'name not found' && !isIpv4(answer.name))
+      this.state.failedRequest = failedLookup(origin, answer.name, this.kernel.state.trace.lastId, this.now, this.host);
+  }
+
+  reportLogin(id: number, refusal: LoginRefusal | null): void {
+    const { state } = this;
+    const flow = (refusal || state.refusedLogins) && state.flows.get(id);
+    if (flow) state.refusedLogins = withLogin(state.refusedLogins, flow, refusal, this.now, this.host);
   }
 
   /** Continues the handling of a flow's message, which has waited for the CPU. */

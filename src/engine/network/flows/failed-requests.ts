@@ -3,8 +3,8 @@
  * observes: it emits no event and schedules nothing.
  */
 
-import type { Micros } from '../../../protocol/events.ts';
-import type { FailedRequest } from '../../../protocol/network-view.ts';
+import type { EventId, Micros } from '../../../protocol/events.ts';
+import type { FailedRequest, FlowOrigin } from '../../../protocol/network-view.ts';
 import type { Container } from '../../runtime/container.ts';
 import { askerOf } from '../../runtime/process-context.ts';
 import type { FlowResult } from '../../runtime/sockets.ts';
@@ -16,7 +16,7 @@ const LOG_LINES = 5;
 /** After `docker run curl ...` without `-t`, only a request within 5 s counts as the user's. */
 const ONE_OFF_WITHIN: Micros = 5_000_000;
 
-interface Hosts {
+export interface Hosts {
   container(machine: string, id: string): Container | undefined;
   node(machine: string): NodeNetwork;
 }
@@ -63,7 +63,31 @@ export function noteOutcome(
   };
 }
 
-function callerOf({ origin }: Flow, hosts: Hosts): FailedRequest['caller'] {
+/** Describes a name that the user's tool in a container could not resolve, as a request without a port. */
+export function failedLookup(
+  origin: FlowOrigin,
+  name: string,
+  event: EventId,
+  at: Micros,
+  hosts: Hosts,
+): FailedRequest {
+  const target = { host: name, port: 0, protocol: 'udp' } as const;
+  const caller = callerOf({ origin }, hosts);
+  return {
+    event,
+    at,
+    origin,
+    target,
+    caller,
+    result: 'name not found',
+    drop: null,
+    refusal: null,
+    server: null,
+    call: null,
+  };
+}
+
+function callerOf({ origin }: Pick<Flow, 'origin'>, hosts: Hosts): FailedRequest['caller'] {
   if (origin.kind !== 'container') return null;
   const container = hosts.container(origin.machine, origin.container);
   const sandbox = container && hosts.node(origin.machine).sandboxOf(origin.container);
@@ -72,7 +96,7 @@ function callerOf({ origin }: Flow, hosts: Hosts): FailedRequest['caller'] {
 }
 
 /** In a container, the user sends requests by `docker exec`, or by a `docker run` of a client or a shell. */
-function isUsers({ origin, reply, openedAt }: Flow, hosts: Hosts): boolean {
+export function isUsers({ origin, reply, openedAt }: Flow, hosts: Hosts): boolean {
   if (origin.kind !== 'container') return true;
   const container = hosts.container(origin.machine, origin.container);
   const asker = container && reply && askerOf(container, reply.token);

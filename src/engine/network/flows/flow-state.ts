@@ -7,6 +7,7 @@
 import type { ContainerRefusal, HopEnd } from '../../../protocol/connection-view.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { HopRule } from '../../../protocol/hop-rules.ts';
+import type { RefusedLogin } from '../../../protocol/mismatch.ts';
 import type { CallEnd } from '../../../protocol/network-call.ts';
 import type {
   AmbientRequests,
@@ -277,6 +278,7 @@ export interface FabricState {
   /** The user's last failed request, until one succeeds. `failedCall` is the last that a program sent. */
   failedRequest?: FailedRequest | undefined;
   failedCall?: FailedRequest | undefined;
+  refusedLogins?: readonly RefusedLogin[] | undefined;
   typed: TypedRequests;
   tally: RequestTally;
   history: RequestHistoryState;

@@ -6,6 +6,7 @@
 
 import type { Program, ProgramContext } from '../../../engine/runtime/program.ts';
 import { readOptions } from '../../../lib/text/getopt.ts';
+import { listenAt } from '../../servers/bind-address.ts';
 import { endsOnSignal, variable } from '../../servers/http-server.ts';
 import { nginxVersion, nginx as staticNginx } from '../../servers/web.ts';
 import { durationOf, notModelled } from '../messages.ts';
@@ -233,8 +234,12 @@ function apply(
   openPorts: readonly number[],
 ): void {
   const ports = portsOf(config);
-  for (const port of openPorts) if (!ports.includes(port)) context.sockets.unlisten(port);
-  for (const port of ports) if (!openPorts.includes(port)) context.sockets.listen(port);
+  for (const port of openPorts) context.sockets.unlisten(port);
+  const listens = config.servers.flatMap((server) => server.listens);
+  for (const port of ports) {
+    const addresses = listens.flatMap((one) => (one.port === port ? (one.socket ?? '*') : []));
+    listenAt(context, port, addresses.join());
+  }
   const peers = config.upstreams.flatMap((server) => peersOf(server, addresses[server.host] ?? [server.host]));
   state.site = { waiting: {}, tunnels: {}, ...state.site, config, peers, expiries: {} };
   state.generation = (state.generation ?? 0) + 1;

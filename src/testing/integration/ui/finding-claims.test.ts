@@ -51,6 +51,11 @@ const CASES = [
   ['command-refused', [docker('node ls')], { command: 'docker ps' }],
   ['command-failed', ['node1: sleep soon'], { exit: 9 }],
   ['request-failed', ['node1: curl app'], { result: 404 }],
+  [
+    'login-refused',
+    [...create('redis --requirepass a'), docker('exec $(docker ps -q) redis-cli ping')],
+    { by: 'program' },
+  ],
   ['stack-differs', deploy('restart: always'), { is: 'left-behind' }],
   ['name-as-image', [INIT, docker('service create -d shop nginx'), 'wait 5'], { argument: 'redis' }],
   ['check-needs-own-name', create('--health-cmd "curl -f http://app" --health-interval 2s nginx'), { name: 'db' }],

@@ -589,11 +589,21 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
       'it failed there and then': failed?.host === subject.name && failed.at === since,
     };
   },
-  'request-failed': ({ event, since, figures: { result } }, { trace }) => {
+  'request-failed': ({ event, since, figures: { result, address } }, { trace, truth }) => {
     const end = trace.get(event);
+    // A lookup has no event of its own.
+    const isLookup =
+      result === 'name not found' && truth.cluster.snapshot().network?.failedRequest?.target.host === address;
     const traced = end?.kind === 'packet.failed' ? end.data.reason : end?.kind === 'packet.answered' && end.data.status;
-    return { 'a request ended so, and then': traced === result && end?.at === since };
+    return { 'a request ended so, and then': isLookup || (traced === result && end?.at === since) };
   },
+  'login-refused': ({ figures: { mismatch, by, explains } }, { truth, findings }) => ({
+    'that server has refused that client': (truth.cluster.snapshot().network?.refusedLogins ?? []).some(
+      (one) =>
+        one.by === by && one.server.name === mismatch.wanted.owner && one.mismatch.given.owner === mismatch.given.owner,
+    ),
+    'what it explains is listed': explains.every((id) => findings.some((one) => one.id === id)),
+  }),
   'stack-differs': ({ figures: { is, stack, services } }, { truth }) => {
     const inFile = truth.cluster.commands.file?.services.map(({ name }) => `${stack}_${name}`) ?? [];
     return {
