@@ -155,7 +155,7 @@ test('an incident hides the count, the list and Why until its cause is named @lo
   await expect(button(listOf(swarm), 'How to fix')).toHaveCount(0);
 });
 
-test('a test hides the remedies, in the list and in Why @long', async ({ swarm }) => {
+test('a test hides the remedies, in the list, in Why and in the terminal @long', async ({ swarm }) => {
   const { inspector } = swarm;
   const column = new LessonColumn(swarm);
   await column.open('test-shipping');
@@ -173,6 +173,16 @@ test('a test hides the remedies, in the list and in Why @long', async ({ swarm }
   await expect(entryOf(inspector, /^cache\.1 stays Pending/)).toBeVisible();
   await expect(inspector).toContainText('No node is eligible');
   await expect(swarm.page.getByRole('button', { name: /How to fix|What would fix this/ })).toHaveCount(0);
+
+  const terminal = await swarm.openTerminal('node1');
+  await terminal.enter('docker node lss');
+  await swarm.advance(1);
+  await terminal.waitForPrompt();
+  // Once F1 has its answer, the terminal's explanations have loaded.
+  await terminal.press('F1');
+  await expect(swarm.page.getByRole('tooltip')).toBeVisible();
+  await expect(swarm.page.locator('[data-wrong-word]')).toHaveCount(0);
+  await expect(swarm.page.getByRole('button', { name: /repaired line/ })).toHaveCount(0);
 });
 
 for (const size of [{ width: 1366, height: 650 }, phoneSize])

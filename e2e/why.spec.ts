@@ -59,6 +59,7 @@ test('details come first, and their links lead from a task to its service, netwo
 });
 
 test('a task replaced one that crashed', async ({ swarm }) => {
+  await swarm.page.setViewportSize({ width: 1366, height: 650 });
   await swarm.open();
   const lost = (await swarm.desiredTasks()).find(({ machine }) => machine === 'node5');
   await fault(swarm, 'container-crash', 'node5', lost.containerId, 3);
@@ -67,6 +68,9 @@ test('a task replaced one that crashed', async ({ swarm }) => {
   await swarm.clickOn(`task:${successor}`);
   await tab(swarm, 'Why').click();
   await expect(question(swarm)).toHaveText(/^Why is web\.\d on node\d\?$/);
+  const answer = swarm.inspector.locator('h3 + [data-answer]');
+  await expect(answer).toHaveText(/^The scheduler assigned web\.\d to node\d\. .*fewest/i);
+  await expect(answer).toBeInViewport({ ratio: 1 });
   await swarm.inspector.getByRole('region', { name: 'Other questions' }).getByRole('button').click();
   await expect(question(swarm)).toHaveText(/^Why did web\.\d replace an earlier task\?$/);
   await expectChain(swarm, /You crashed the container of web\.\d/, /Exit code: 3/, /It replaces the previous task/);

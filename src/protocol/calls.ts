@@ -45,6 +45,7 @@ import type { Inventory } from './inventory.ts';
 import type { Lecture, LectureReplay, ReplayPlan } from './kept-lecture.ts';
 import type { PageNote } from './lecture-note.ts';
 import type { LessonProblem } from './lesson-problem.ts';
+import type { LineRepair } from './line-repair.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
 import { pageNoteSchema } from './page-note-schema.ts';
 import type { ProjectExport, ProjectPlan } from './project-plan.ts';
@@ -59,6 +60,7 @@ import type { Verdict } from './verdict.ts';
 import type { ProxiedRoute } from './web-route.ts';
 import type { Answer, Circumstances, Question, Run, RunRef, WatchedSpan } from './what-if.ts';
 import { dotsSchema, questionSchema, screenSchema } from './what-if-schema.ts';
+import type { HelpedWord } from './word-help.ts';
 import type {
   AdvanceResult,
   AutosaveOutcome,
@@ -100,7 +102,8 @@ const call: <Schemas extends v.ObjectEntries>(
 
 const anyObject = typed<object>(v.looseObject({}));
 
-const textQuestions = { check: { text, name: text }, complete: { text, name: text, at: integer() } };
+const placeInText = { text, name: text, at: integer() };
+const textQuestions = { check: { text, name: text }, complete: placeInText, explain: placeInText };
 
 export const CALLS = {
   /** `paused` starts the simulation with time paused. `clients` sends client traffic to published ports. */
@@ -222,6 +225,10 @@ export const CALLS = {
     files: Record<string, string> | null;
     stamp: string;
   }>(),
+  /** The help for the subcommands and flags of a command line. */
+  'line-help': call({ host: text, line: text }).answers<{ words: HelpedWord[] }>(),
+  /** Repairs the line that was entered last. Null if that was on another host, or no finding blames a word of it. */
+  'line-repair': call({ host: text }).answers<{ repair: LineRepair | null }>(),
   /** Writes a file and its missing folders, and prints nothing. */
   'write-file': call({ host: text, path: text, text }).answers<{ failure: string | null }>(),
   /** Returns the snapshot. `of` asks for an earlier one, of this or another branch, without seeking there. */

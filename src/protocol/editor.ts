@@ -3,6 +3,8 @@
  * The page asks the worker for diagnostics and completions, because the stack file parser runs there.
  */
 
+import type { StackKey } from './word-help.ts';
+
 /** The names under which the editor can be called. */
 export type EditorProgram = 'nano' | 'vi' | 'vim' | 'edit';
 
@@ -49,7 +51,8 @@ export interface EditorCompletion {
 }
 
 export type TextQuestion =
-  { ask: 'check'; text: string; name: string } | { ask: 'complete'; text: string; name: string; at: number };
+  | { ask: 'check'; text: string; name: string }
+  | { ask: 'complete' | 'explain'; text: string; name: string; at: number };
 
 /** `name` is given to save under another name. */
 export type EditorQuestion = TextQuestion | { ask: 'save'; text: string; name?: string };
@@ -58,4 +61,5 @@ export type EditorAnswer =
   /** `failure` is why the file could not be written, or null on success. */
   | { ask: 'save'; failure: string | null; path: string }
   | { ask: 'check'; problems: EditorProblem[] }
-  | { ask: 'complete'; completion: EditorCompletion | null };
+  | { ask: 'complete'; completion: EditorCompletion | null }
+  | { ask: 'explain'; key: StackKey | null };

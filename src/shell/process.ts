@@ -12,6 +12,7 @@ import type { EngineSettings, Fault } from '../protocol/faults.ts';
 import type { ClosedPort, Firewall } from '../protocol/firewall.ts';
 import type { NfsServer } from '../protocol/host-files.ts';
 import type { NetworkClient } from '../protocol/network-call.ts';
+import type { WordHelp } from '../protocol/word-help.ts';
 
 /** A program's output. `write` never blocks. A broken pipe sets `closed`, and writers should then stop. */
 export interface OutputStream {
@@ -190,5 +191,9 @@ export interface CompletionScope {
   env: ReadonlyMap<string, string>;
 }
 
-/** Returns the candidates for the last of `words`, which are those before the cursor. */
-export type Completer = (words: string[], host: HostContext, scope?: CompletionScope) => Promise<string[]>;
+export interface Completer {
+  /** Returns the candidates for the last of `words`, which are those before the cursor. */
+  (words: string[], host: HostContext, scope?: CompletionScope): Promise<string[]>;
+  /** Returns the help for the last of `words`, if that is a subcommand or a flag. The first is the program's name. */
+  describe?(words: readonly string[], host: HostContext): Promise<WordHelp[]>;
+}

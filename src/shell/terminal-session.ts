@@ -6,6 +6,7 @@
 import { parseShell } from '../lib/shell/syntax.ts';
 import type { CancelSignal } from '../protocol/api.ts';
 import { type Completions, commonPrefix, completeLine, displayNames, writeWord } from './line-editor/completion.ts';
+import { describedPages } from './line-editor/described-list.ts';
 import { type Expanded, expandHistory } from './line-editor/history-expansion.ts';
 import { type Key, KeyDecoder } from './line-editor/keys.ts';
 import { type LineBuffer, replace, textBeforeCursor } from './line-editor/line-buffer.ts';
@@ -55,6 +56,15 @@ interface Draft {
   line: LineBuffer;
 }
 
+/** A series of Tab presses on the same text. */
+interface Tab {
+  text: string;
+  /** The candidates have not arrived yet. */
+  pending: boolean;
+  /** The second press lists them, and further ones turn the list's pages. */
+  presses: number;
+}
+
 export interface GuestCommand {
   write(text: string): void;
   end(): boolean;
@@ -97,7 +107,7 @@ export class TerminalSession {
   #printed: 'lines' | 'partial' | 'display' = 'lines';
   /** Set while it shows a command that runs elsewhere, in place of the prompt. */
   #guest: { isAtLineStart: boolean } | null = null;
-  #lastTab: { text: string; pending: boolean; list: boolean } | null = null;
+  #lastTab: Tab | null = null;
 
   /** `write` gets bytes for the terminal; `completers` complete the arguments of commands by name. */
   constructor(
@@ -467,15 +477,15 @@ export class TerminalSession {
 
   // --- completion -------------------------------------------------------------------------------------------------------
 
-  #complete(lastTab: { text: string; pending: boolean; list: boolean } | null): void {
+  #complete(lastTab: Tab | null): void {
     const text = textBeforeCursor(this.#editor.line);
     const again = lastTab?.text === text;
     if (again && lastTab.pending) {
-      lastTab.list = true;
+      lastTab.presses = Math.max(2, lastTab.presses);
       this.#lastTab = lastTab;
       return;
     }
-    const tab = { text, pending: true, list: again };
+    const tab = { text, pending: true, presses: again ? lastTab.presses + 1 : 1 };
     this.#lastTab = tab;
     void completeLine(text, this.shell, this.#completers).then((completions) => {
       tab.pending = false;
@@ -484,7 +494,8 @@ export class TerminalSession {
     });
   }
 
-  #applyCompletions({ context, candidates }: Completions, tab: { text: string; list: boolean }): void {
+  #applyCompletions(completions: Completions, tab: Tab): void {
+    const { context, candidates } = completions;
     const word = context.words.at(-1)!;
     const common = commonPrefix(candidates);
     const isWhole = candidates.length === 1;
@@ -492,14 +503,23 @@ export class TerminalSession {
       const { line } = this.#editor;
       this.#editor.line = replace(line, context.start, line.cursor, writeWord(common, context, isWhole));
       this.#draw();
-    } else if (candidates.length > 1 && tab.list) this.#listCandidates(candidates, word);
+    } else if (candidates.length > 1 && tab.presses > 1) this.#showList(this.#listOf(completions, tab.presses - 2));
     else this.#write('\x07');
   }
 
-  #listCandidates(candidates: string[], word: string): void {
-    const shown = displayNames(candidates.slice(0, MAX_LISTED), word);
+  #listOf({ context, candidates, help }: Completions, page: number): string {
+    const { columns } = this.#size;
+    if (help) {
+      const pages = describedPages(help, columns);
+      const [shown, next] = pages.slice(page % pages.length);
+      return shown!.text + (next ? `... and ${next.count} more: press Tab again\n` : '');
+    }
+    const shown = displayNames(candidates.slice(0, MAX_LISTED), context.words.at(-1)!);
     const rest = candidates.length - shown.length;
-    const list = layOutColumns(shown, this.#size.columns) + (rest > 0 ? `... and ${rest} more\n` : '');
+    return layOutColumns(shown, columns) + (rest > 0 ? `... and ${rest} more\n` : '');
+  }
+
+  #showList(list: string): void {
     const { line } = this.#editor;
     this.#write(this.#painter.finish() + list.replaceAll('\n', '\r\n'));
     this.#editor.line = line;

@@ -13,6 +13,7 @@ const SELF_SUFFICIENT: ReadonlySet<PageCall['call']> = new Set([
   'keep',
   'keep-copy',
   'kept',
+  'line-help',
   'list-files',
   'load-start',
   'load-stop',

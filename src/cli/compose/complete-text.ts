@@ -30,6 +30,19 @@ export function completeText(text: string, at: number): EditorCompletion | null 
   return completionOrNull(at - typed!.length, valueOptions(path, file));
 }
 
+/** Returns the key at offset `at`, if the schema allows it there. In its path, a name that the user has chosen is `*`. */
+export function keyAt(text: string, at: number): { from: number; to: number; path: string[] } | null {
+  const lineStart = text.slice(0, at).lastIndexOf('\n') + 1;
+  const line = readLine(text.slice(lineStart).split('\n', 1)[0]!);
+  if (!line?.key) return null;
+  const from = text.indexOf(line.key, lineStart + line.column);
+  const to = from + line.key.length;
+  const path = [...pathAt(text, lineStart, line.column, line.dashes.length > 0), line.key];
+  const rules = rulesFor(versionOf(text));
+  if (at < lineStart + line.column || at > to || !rules || !descend(rules, path)) return null;
+  return { from, to, path: path.map((part, depth) => (depth === 1 ? '*' : part)) };
+}
+
 function completionOrNull(from: number, options: EditorOption[]): EditorCompletion | null {
   return options.length === 0 ? null : { from, options };
 }
@@ -49,7 +62,7 @@ interface Line {
 
 /** Returns null for a blank line or a comment. */
 function readLine(line: string): Line | null {
-  const match = /^(\s*)((?:- +|-$)*)(.*)$/.exec(line);
+  const match = /^(\s*)((?:- +|-$)*)(.*)\r?$/.exec(line);
   if (!match || match[3]!.startsWith('#') || (match[2] === '' && match[3] === '')) return null;
   const [, spaces, marks, rest] = match;
   const dashes = [...marks!.matchAll(/-/g)].map(({ index }) => spaces!.length + index);

@@ -61,6 +61,10 @@ export function forbiddenProperties(files: readonly Mapping[]): Map<string, stri
   return described(forbidden, files);
 }
 
+/** Returns true for a service's key that a stack accepts and leaves out. Of `depends_on`, Docker does not even warn. */
+export const isIgnoredProperty = (name: string): boolean =>
+  unsupported.includes(name) || Object.hasOwn(deprecated, name) || name === 'depends_on';
+
 /** Returns true for a line of the warnings about ignored properties. */
 export function isIgnoredOption(line: string): boolean {
   const isNote = Object.entries(deprecated).some(([name, note]) => line === `${name}: ${note}`);

@@ -139,7 +139,7 @@ async function completeArguments(command: Command, context: CompletionContext): 
   return (command.complete ?? completeArgument)(context);
 }
 
-function countArguments({ flags }: Command, words: readonly string[]): number {
+export function countArguments({ flags }: Command, words: readonly string[]): number {
   let count = 0;
   for (let at = 0; at < words.length; at++) {
     const word = words[at]!;
@@ -151,7 +151,7 @@ function countArguments({ flags }: Command, words: readonly string[]): number {
 }
 
 /** Returns the flag that is still waiting for its value after this word. */
-function waitingFlag(flags: readonly Flag<unknown>[], word: string | undefined): Flag<unknown> | undefined {
+export function waitingFlag(flags: readonly Flag<unknown>[], word: string | undefined): Flag<unknown> | undefined {
   if (word === undefined || !/^-[^-=]*$|^--[^=]+$/.test(word)) return undefined;
   const flag = word.startsWith('--')
     ? flags.find((candidate) => candidate.name === word.slice(2))
@@ -169,7 +169,7 @@ function flagNames(flags: readonly Flag<unknown>[]): string[] {
 }
 
 /** Counts the leading words that are flags or their values. */
-function skipFlags(flags: readonly Flag<unknown>[], words: readonly string[]): number {
+export function skipFlags(flags: readonly Flag<unknown>[], words: readonly string[]): number {
   let at = 0;
   while (words[at]?.startsWith('-')) at += waitingFlag(flags, words[at]) ? 2 : 1;
   return at;

@@ -9,6 +9,7 @@ import { type CommandLine, parseCommandLine } from '../flags/flag-set.ts';
 import { flagUsages } from '../flags/flag-usages.ts';
 import type { Command, CommandGroup } from './command.ts';
 import { completeCommandLine } from './complete-command-line.ts';
+import { describeWord } from './describe-word.ts';
 import { unknownCommand } from './misfit.ts';
 import { withDaemon } from './resolve-daemon.ts';
 import { badFlagStatus, findCommand, helpPage, runAny, swarmMembership } from './root.ts';
@@ -57,6 +58,12 @@ export const completeDocker: Completer = async (words, host, scope) => {
   const commands = await dockerCode.neededBy(host);
   return completeCommandLine(commands, words, host, scope);
 };
+
+completeDocker.describe = async (words, host) =>
+  describeWord({ flags: rootFlags, commands: await dockerCode.neededBy(host) }, 'docker', words.slice(1));
+
+completeDockerCompose.describe = (words, host) =>
+  completeDocker.describe!(['docker', 'compose', ...words.slice(1)], host);
 
 async function runWithoutCommand(process: Process, line: CommandLine, dockerCommands: Commands): Promise<number> {
   if (line.help)

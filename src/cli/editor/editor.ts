@@ -15,6 +15,7 @@ import { completeText } from '../compose/complete-text.ts';
 import type { LoadContext } from '../compose/load-context.ts';
 import { parsed, unparsable } from '../flags/flag.ts';
 import { writeTextFile } from '../write-file.ts';
+import { explainKey } from './explain-key.ts';
 
 /** The size limit for edited files. Nobody writes longer ones by hand. */
 const MAX_CHARACTERS = 2_000_000;
@@ -99,7 +100,7 @@ function answer(process: Process, openedName: string, question: EditorQuestion):
 /** What a stack file's relative paths and variables refer to. */
 type Surroundings = Pick<Process, 'cwd'> & { env: Pick<Process['env'], 'get'>; host: { files: FileSystem } };
 
-/** Checks or completes a text. */
+/** Checks, completes or explains a text. */
 export function examine(around: Surroundings, question: TextQuestion): EditorAnswer {
   switch (question.ask) {
     case 'check':
@@ -107,6 +108,10 @@ export function examine(around: Surroundings, question: TextQuestion): EditorAns
     case 'complete': {
       const isStack = isStackFile(question.name, question.text);
       return { ask: 'complete', completion: isStack ? completeText(question.text, question.at) : null };
+    }
+    case 'explain': {
+      const isStack = isStackFile(question.name, question.text);
+      return { ask: 'explain', key: isStack ? explainKey(question.text, question.at) : null };
     }
   }
 }

@@ -19,7 +19,7 @@ export const help: Program = async ({ args, stdin, stdout, stderr, run, signal }
   const lines = examples.map(([command, purpose]) =>
     isWide ? command.padEnd(width) + purpose : `${command}\n  ${purpose}`,
   );
-  const footer = t`Tab completes, Alt+P previews a command, Shift+Esc leaves. More: docker --help, help COMMAND.`;
+  const footer = t`Tab completes, F1 explains, Alt+P previews, Shift+Esc leaves. More: docker --help, help COMMAND.`;
   stdout.write(`${[...lines, footer].join('\n')}\n`);
   return 0;
 };

@@ -4,8 +4,9 @@
  */
 
 import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
+import type { HelpedWord, WordHelp } from '../../protocol/word-help.ts';
 import { fileNames } from '../os/complete-file-name.ts';
-import type { Completer } from '../process.ts';
+import type { Completer, HostContext } from '../process.ts';
 import type { Shell } from '../shell.ts';
 
 /** The word being typed. */
@@ -24,6 +25,8 @@ export interface Completions {
   context: CompletionContext;
   /** Whole words. */
   candidates: string[];
+  /** The help for each of several candidates. Null unless all have some. */
+  help: WordHelp[] | null;
 }
 
 /** Splits the text before the cursor into words. */
@@ -53,6 +56,9 @@ function completionContext(text: string): CompletionContext {
     } else if (char === '"' || char === "'") {
       quote = char;
       inWord = true;
+    } else if (char === '\\' && chars[i + 1] === '\n') {
+      i++;
+      if (!inWord) start = i + 1;
     } else if (char === '\\') {
       word += chars[++i] ?? '';
       inWord = true;
@@ -80,7 +86,36 @@ export async function completeLine(
   completers: ReadonlyMap<string, Completer>,
 ): Promise<Completions> {
   const context = completionContext(text);
-  return { context, candidates: await candidatesFor(context, shell, completers) };
+  const candidates = await candidatesFor(context, shell, completers);
+  const describe = (word: string) => helpFor(context.words.with(-1, word), shell.host, completers);
+  const help = candidates.length > 1 ? await Promise.all(candidates.map(describe)) : [];
+  return { context, candidates, help: help.every(({ length }) => length > 0) ? help.flat() : null };
+}
+
+/** Longer lines hold files, and are not searched to their end. */
+const MAX_DESCRIBED = 2000;
+
+/** Returns the subcommands and flags of a line, with their help. */
+export async function describeLine(
+  line: string,
+  host: HostContext,
+  completers: ReadonlyMap<string, Completer>,
+): Promise<HelpedWord[]> {
+  const words = [...line.slice(0, MAX_DESCRIBED).matchAll(/[^\s|;&()<>`]+/g)].map(async ({ 0: word, index: from }) => {
+    const to = from + word.length;
+    return { from, to, help: await helpFor(completionContext(line.slice(0, to)).words, host, completers) };
+  });
+  return (await Promise.all(words)).filter(({ help }) => help.length > 0);
+}
+
+async function helpFor(
+  words: readonly string[],
+  host: HostContext,
+  completers: ReadonlyMap<string, Completer>,
+): Promise<WordHelp[]> {
+  const inner = innerCommand(words);
+  if (inner > 0) return helpFor(words.slice(inner), host, completers);
+  return (words.length > 1 && (await completers.get(words[0]!)?.describe?.(words, host))) || [];
 }
 
 async function candidatesFor(

@@ -163,7 +163,16 @@ export function PopoverOverlay({ anchor, title, placement = 'bottom start', onCl
   );
 }
 
-export function TooltipOverlay(props: { id: string; anchor: Element; onClose: () => void; children: ReactNode }) {
+interface TooltipOverlayProps {
+  id: string;
+  anchor: Element;
+  /** The theme of what lies behind it, if that differs from the page's. */
+  theme?: 'dark' | undefined;
+  onClose(): void;
+  children: ReactNode;
+}
+
+export function TooltipOverlay(props: TooltipOverlayProps) {
   // React Aria's tooltip reads its state from the context that its own trigger would provide.
   const state = { isOpen: true, shouldSkipAnimation: true, open: () => {}, close: props.onClose };
   return (
@@ -171,9 +180,10 @@ export function TooltipOverlay(props: { id: string; anchor: Element; onClose: ()
       <Tooltip
         {...useAnchor(props.anchor)}
         offset={6}
+        data-theme={props.theme}
         className="pointer-events-none max-w-[min(420px*var(--overlay-zoom,1),100vw-24px)] rounded-control bg-inverse text-small text-on-inverse"
       >
-        <span id={props.id} className={`${ZOOMED} block px-2 py-1`}>
+        <span id={props.id} className={`${ZOOMED} block px-2 py-1 whitespace-pre-line`}>
           {props.children}
         </span>
       </Tooltip>

@@ -9,7 +9,7 @@ import { isPointerLeftAlone } from './resting-pointer.ts';
 import { HOVER_DELAY_MS } from './tooltip.tsx';
 
 /** Returns the tooltip's text, if any. `at` is in the window's pixels, and null for the keyboard's focus. */
-export type HintFinder = (target: Element, at: DOMPoint | null) => string | undefined;
+export type HintFinder = (target: Element, at: DOMPoint | null) => string | undefined | Promise<string | undefined>;
 
 interface Hint {
   text: string;
@@ -21,7 +21,7 @@ const JITTER_PX = 6;
 /** A hint checks this often that its element is still there. */
 const RECHECK_MS = 200;
 
-export function PointerTooltip({ find }: { find: HintFinder }): JSX.Element | null {
+export function PointerTooltip({ find, theme }: { find: HintFinder; theme?: 'dark' }): JSX.Element | null {
   const id = useId();
   const [hint, setHint] = useState<Hint | null>(null);
   useEffect(() => listen(find, setHint), [find]);
@@ -30,7 +30,7 @@ export function PointerTooltip({ find }: { find: HintFinder }): JSX.Element | nu
       <FixedAnchor key={`${hint.box.x} ${hint.box.y}`} box={hint.box}>
         {(anchor) => (
           <Suspense fallback={null}>
-            <TooltipOverlay id={id} anchor={anchor} onClose={() => setHint(null)}>
+            <TooltipOverlay id={id} anchor={anchor} theme={theme} onClose={() => setHint(null)}>
               {hint.text}
             </TooltipOverlay>
           </Suspense>
@@ -50,15 +50,23 @@ function listen(find: HintFinder, onHint: (hint: Hint | null) => void): () => vo
   let timer: ReturnType<typeof setTimeout> | undefined;
   let shownAt: DOMPoint | null = null;
   let pressedAt: DOMPoint | null = null;
+  /** An answer of `find` is outdated if the hint has been hidden since the question. */
+  let hidings = 0;
   const hide = (): void => {
+    hidings++;
     clearTimeout(timer);
     shownAt = null;
     onHint(null);
   };
-  const show = (target: Element | null, at: DOMPoint | null): void => {
-    const text = target && !target.closest('[data-has-tooltip]') && find(target, at);
+  const show = async (target: Element | null, at: DOMPoint | null): Promise<void> => {
+    if (!target || target.closest('[data-has-tooltip]')) return;
+    const askedAt = hidings;
+    // A tap moves the focus while the answer is on its way, which must not hide the hint.
+    shownAt = at ?? shownAt;
+    const text = await find(target, at);
+    if (askedAt !== hidings || !(text || at)) return;
+    shownAt = text ? at : null;
     if (!text) return;
-    shownAt = at;
     onHint({
       text,
       box: at ? { x: at.x, y: at.y - JITTER_PX, height: 2 * JITTER_PX } : target.getBoundingClientRect(),
@@ -87,10 +95,10 @@ function listen(find: HintFinder, onHint: (hint: Hint | null) => void): () => vo
   };
   const onTap = ({ pointerType, target, clientX, clientY }: PointerEvent): void => {
     if (pointerType === 'touch' && target instanceof Element && !target.closest('button, [data-ref], [data-action]'))
-      show(target, new DOMPoint(clientX, clientY));
+      void show(target, new DOMPoint(clientX, clientY));
   };
   const onFocus = ({ target }: FocusEvent): void => {
-    if (target instanceof Element && target.matches(':focus-visible')) show(target, null);
+    if (target instanceof Element && target.matches(':focus-visible')) void show(target, null);
   };
   document.addEventListener('pointermove', onMove, options);
   document.addEventListener('pointerdown', onPress, options);

@@ -93,7 +93,7 @@ export class LoadedWorld {
   #loading: Promise<CommandRunner> | null = null;
   readonly #queuedMessages: TerminalMessage[] = [];
   /** The command line that was last entered in a terminal. */
-  lastLine: { host: string; at: Micros } | null = null;
+  lastLine: { host: string; command: string; at: Micros } | null = null;
   /** The callbacks for when another simulation replaces this one, which also sets `isGone`. */
   readonly #onReplaced = new Set<() => void>();
   isGone = false;
@@ -230,7 +230,7 @@ export class LoadedWorld {
         // The command must not be answered from the moment at which time still stands.
         if (this.lecture?.resumesOnCommand) routes.of(host).noteTyping('all');
         this.actions.announce({ kind: 'command', host, command });
-        this.lastLine = { host, at: this.travel.shown.now };
+        this.lastLine = { host, command, at: this.travel.shown.now };
         const end = this.noteCommand(host, command, this.lastLine.at, endpoint);
         session.pacer.noteCommand();
         session.onCommand(host, command);

@@ -63,6 +63,7 @@ type Handlers = {
 const loadSheetCalls = () => requiredCode(() => import('./sheet-calls.ts'));
 const loadProjectCalls = () => requiredCode(() => import('./project-calls.ts'));
 const loadWorkspaceCalls = () => requiredCode(() => import('./workspace-calls.ts'));
+const loadTerminalHelp = () => requiredCode(() => import('./terminal-help-calls.ts'));
 const loadRoutes = () => requiredCode(() => import('../../stacks/clients/proxied-routes.ts'));
 const loadPlaytests = () => requiredCode(() => import('./playtest-calls.ts'));
 const loadKeeping = () => requiredCode(() => import('./keep-calls.ts'));
@@ -449,6 +450,8 @@ export class Session {
     'write-file': async (call) => (await loadWorkspaceCalls()).writeFile(this.#context, call),
     'plan-project': async (call) => (await loadProjectCalls()).plan(this.#context, call),
     'export-project': async (call) => (await loadProjectCalls()).exportFolder(this.#context, call),
+    'line-help': async (call) => (await loadTerminalHelp()).helpForLine(this.#context, call),
+    'line-repair': async (call) => (await loadTerminalHelp()).repairLastLine(this.#context, call),
     'examine-text': async (call) => (await loadWorkspaceCalls()).examineText(this.#context, call),
     'read-file': async (call) => (await loadSheetCalls()).readFile(this.#context, call),
     'save-file': async (call) => (await loadSheetCalls()).saveFile(this.#context, call),

@@ -8,6 +8,8 @@ export interface Question {
   question: string;
   /** The event that the chain of causes ends in. */
   event: TraceEvent;
+  /** The event that answers the question, if `event` only ends the story. */
+  answer?: TraceEvent;
   /** The ends of other chains that belong to the answer. */
   also: readonly TraceEvent[];
   /** Sentences about the current state, which no event holds. */
@@ -55,6 +57,10 @@ export const newestKeyEvent = (
 /** Adds the ends of further chains to an answer. */
 export const withChains = (questions: readonly Question[], ...ends: TraceEvent[]): Question[] =>
   questions.map((one) => ({ ...one, also: [...one.also, ...ends] }));
+
+/** Returns the event that an answer begins with. Null if its facts say more than any event. */
+export const answeringEvent = ({ answer, event, facts }: Question): TraceEvent | null =>
+  answer ?? (facts.length === 0 ? event : null);
 
 /** Merges questions with the same text, at the position of the first. */
 export function mergeQuestions(questions: readonly Question[]): Question[] {

@@ -36,7 +36,7 @@ export function taskQuestions(row: TaskView, task: string, context: QuestionCont
       hasSlot(row)
         ? t`Swarm never restarts or moves a task. It creates a new one in the same slot.`
         : t`Swarm never restarts a task. For a global service, it creates a new one on the same node.`,
-    ),
+    ).map((question) => ({ ...question, answer: created })),
   ];
 }
 
@@ -69,7 +69,10 @@ function stateQuestions(row: TaskView, task: string, context: QuestionContext): 
   const isEnded = state === 'failed' || state === 'rejected';
   return [
     ...(isEnded ? endQuestion(row, task, latest, context) : unnoticedQuestion(row, task, context)),
-    ...withChains(askQuestion(context, placementQuestion(nameOf(row) || task, node), progress ?? latest), ...placed),
+    ...withChains(
+      askQuestion(context, placementQuestion(nameOf(row) || task, node), progress ?? latest),
+      ...placed,
+    ).map((question) => ({ ...question, answer: placed[0] })),
   ];
 }
 

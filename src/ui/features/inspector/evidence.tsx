@@ -10,6 +10,7 @@ import type { TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { TableHead } from '../../components/table-head.tsx';
 import { nameLookupOf, objectId, subjectsOf } from '../../narration/event-subjects.ts';
+import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { DecisionTable } from '../../views/scheduler/decision-table.tsx';
@@ -79,6 +80,15 @@ export function UpdateTable({ service: { name }, own }: { service: ServiceView; 
       />
     </Evidence>
   );
+}
+
+/** Says which node the scheduler chose and by which rule. Returns null for an event that is no such decision. */
+export function placementAnswer(event: TraceEvent): { lead: string; rest: string } | null {
+  if (event.kind !== 'scheduler.decision' || !hasDetails(event)) return null;
+  const { snapshot, events } = useCluster.getState();
+  const names = nameLookupOf(snapshot, events.list);
+  const placement = placementOf(event, snapshot, subjectsOf(event, names).service);
+  return { lead: sentenceOf(event, names).lead, rest: sentences(`${filterText(placement)}.`, rankText(placement)) };
 }
 
 /** Shows a decision of the scheduler: its outcome, its table, and the question "Why not?". */

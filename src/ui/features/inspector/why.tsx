@@ -1,8 +1,9 @@
-/** The inspector's Why tab: the object's problems, and a question answered by the chain of events that led to it. */
+/** The inspector's Why tab: the object's problems, and a question with its answer and the events that led to it. */
 
 import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
 import { findingsAbout, type Inspected } from '../../../diagnosis/why/inspected.ts';
+import { answeringEvent } from '../../../diagnosis/why/questions/question.ts';
 import type { Question } from '../../../diagnosis/why/questions/questions.ts';
 import { reasonsAbout } from '../../../diagnosis/why/reasons-about.ts';
 import { mergeChains, walkCauses, withDecision } from '../../../diagnosis/why/why-chain.ts';
@@ -11,14 +12,14 @@ import { well } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { nameLookupOf } from '../../narration/event-subjects.ts';
 import { RuleLine } from '../../narration/rule-line.tsx';
-import { sentenceText } from '../../narration/sentences.ts';
+import { sentenceOf, sentenceText } from '../../narration/sentences.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import { currentFindings, useHelpLimits } from '../../state/findings.ts';
 import { fetchEvents } from '../../state/worker-client.ts';
 import { CauseChain } from './cause-chain.tsx';
-import { ElectionTable, SchedulerDecision, UpdateTable } from './evidence.tsx';
+import { ElectionTable, placementAnswer, SchedulerDecision, UpdateTable } from './evidence.tsx';
 import { FindingList } from './finding-list.tsx';
 import { ReasonList } from './reason-list.tsx';
 import { useLoaded } from './use-loaded.ts';
@@ -47,10 +48,13 @@ export function Why({ inspected, known: { own, questions, isLoaded }, asked, onA
         {hasWholeHistory ? t`The log has no events about it.` : t`Nothing has happened to it since the page connected.`}
       </p>
     );
+  const problems = <FindingList own={objectFindings} findings={findings} />;
+  const isAsked = question?.question === asked;
   return (
     <>
-      <FindingList own={objectFindings} findings={findings} />
+      {!isAsked && problems}
       {question && <Answer question={question} own={inspected.kind === 'task' ? own : noEvents} />}
+      {isAsked && <div className="mt-3 empty:hidden">{problems}</div>}
       <ReasonList {...reasons} />
       {inspected.kind === 'service' && <UpdateTable service={inspected.service} own={own} />}
       <QuestionList name={t`Other questions`} questions={questions.filter((one) => one !== question)} onAsk={onAsk} />
@@ -100,6 +104,7 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
   const chain = useChain(own, question);
   const hidesRemedy = useHelpLimits((state) => state.areHidden);
   const facts = question.remedy && !hidesRemedy ? [...question.facts, question.remedy] : question.facts;
+  const answer = answeringEvent(question);
   const explainedEvents = [question.event, ...question.also];
   // Other tasks' decisions are skipped: the chain of an unscheduled task can include its predecessor's placement.
   const task = question.event.objects.find((object) => object.startsWith('task:'));
@@ -118,6 +123,7 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
   return (
     <>
       <h3 className="text-large font-[650] wrap-anywhere">{question.question}</h3>
+      {answer && <AnswerSentence event={answer} />}
       {facts.length > 0 && (
         <p className="mt-1 text-body wrap-anywhere">
           <WithCode text={facts.join(' ')} />
@@ -131,6 +137,16 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
       )}
       <RuleLine event={election ?? (isAboutDecision ? decision : question.event)} />
     </>
+  );
+}
+
+function AnswerSentence({ event }: { event: TraceEvent }) {
+  const { snapshot, events } = useCluster.getState();
+  const { lead, rest } = placementAnswer(event) ?? sentenceOf(event, nameLookupOf(snapshot, events.list));
+  return (
+    <p data-answer className={`mt-1.5 ${well} px-3 py-2 text-body wrap-anywhere`}>
+      <b className="font-[650]">{lead}</b> {rest}
+    </p>
   );
 }
 

@@ -46,12 +46,21 @@ export function reportOutputRows(terminal: Terminal, host: string): { markComman
   };
   // xterm parses its input later, so the mark waits in the same queue.
   const markCommand = (): void => terminal.write('', mark);
-  const stopMarking = onCommandRun((commandHost, line) => {
+  const beginOutput = (): void => {
     clearTimeout(timer);
     report();
     clearMarker();
     loweringsAtLastCommand = useDock.getState().lowerings;
     maxRows = 0;
+  };
+  // Tab's list needs rows as a command's output does.
+  terminal.onData((data) => {
+    if (data !== '\t' || !terminal.modes.bracketedPasteMode) return;
+    beginOutput();
+    markCommand();
+  });
+  const stopMarking = onCommandRun((commandHost, line) => {
+    beginOutput();
     if (commandHost !== host) return;
     markCommand();
     if (COMPOSE_PROGRESS.test(line) && !isRunningScript()) reportRows(FULL_SCREEN_ROWS);

@@ -18,6 +18,7 @@ import { stopTyping, useProjectedTerminal } from '../../state/projected-terminal
 import { attachSink, PREVIEW_KEY, resizeTerminal, sendInput, sendTyped } from '../../state/terminal-sessions.ts';
 import { useTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { acceptDroppedFiles } from './drop-files.ts';
+import { explainOnDemand } from './explain-on-demand.ts';
 import { fitProjector } from './fit-projector.ts';
 import { fitTables } from './fit-tables.ts';
 import { followOutput } from './follow-output.ts';
@@ -68,7 +69,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   terminal.onData((data) => sendTyped(host, data));
   terminal.onResize(({ cols, rows }) => resizeTerminal(host, cols, rows));
   linkNames(terminal, host, watchHover(terminal, element));
-  const stops = [...startMarking(terminal, host)];
+  const stops = [...startMarking(terminal, host), explainOnDemand(terminal, host)];
   acceptDroppedFiles(element, host);
   const rows = isProjected ? null : reportOutputRows(terminal, host);
   const sizing = (isProjected ? fitProjector : fitTables)(terminal, element, host);

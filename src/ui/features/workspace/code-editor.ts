@@ -35,6 +35,7 @@ import { pointAtName } from '../../state/spotlight.ts';
 import { call } from '../../state/worker-client.ts';
 import { pathIn, replaceText, takeRequest, textOf, useWorkspace, type WorkspaceState } from '../../state/workspace.ts';
 import { editorHighlighting, editorTheme } from './editor-theme.ts';
+import { keyMeanings } from './key-meanings.ts';
 import { isYaml, languageOf } from './languages.ts';
 import { lineMarks, setMarks, shadedLines, shadeLines } from './line-marks.ts';
 import { type EditorActions, paneOf, panes } from './panes.ts';
@@ -169,7 +170,9 @@ function initialState(shown: WorkspaceState, opened: EditorDocument | undefined,
       }),
       syntaxHighlighting(editorHighlighting),
       languageOf(file),
-      isYaml(file) ? [diagnostics(path, ask), suggestions(path, ask), pointingAtServices(pointAtService)] : [],
+      isYaml(file)
+        ? [diagnostics(path, ask), suggestions(path, ask), meanings(path, ask), pointingAtServices(pointAtService)]
+        : [],
       keymap.of([
         { key: 'Tab', run: acceptCompletion },
         ...completionKeymap,
@@ -266,7 +269,7 @@ function nanoKeys(): KeyBinding[] {
   ];
 }
 
-// --- diagnostics and completion ---
+// --- diagnostics, meanings and completion ---
 
 /** Asks the worker about the text. Resolves to null if its program has ended. */
 type Ask = (question: TextQuestion) => Promise<EditorAnswer | null>;
@@ -284,6 +287,13 @@ function diagnostics(name: string, ask: Ask): Extension {
     });
   };
   return [linter(check, { delay: CHECK_DELAY_MS }), lintGutter()];
+}
+
+function meanings(name: string, ask: Ask): Extension {
+  return keyMeanings(async (text, at) => {
+    const answer = await ask({ ask: 'explain', text, name, at });
+    return answer?.ask === 'explain' ? answer.key : null;
+  });
 }
 
 function suggestions(name: string, ask: Ask): Extension {

@@ -1,0 +1,86 @@
+// @module-tag slow
+/** The wrong word of a line is marked, and a repair is offered only if it has worked on a copy. */
+import { expect, test } from 'vitest';
+import { createCluster } from '../../images/clusters.ts';
+import { CommandRunner } from '../commands/command-runner.ts';
+import { createMessageTurn } from '../simulation/message-turn.ts';
+import { WorldDriver } from '../simulation/world-driver.ts';
+import { repairLine } from './repair-line.ts';
+
+const platform = { wallNow: () => 0, turn: createMessageTurn() };
+const hosts = [1, 2].map((number) => ({ name: `node${number}`, address: `192.168.99.10${number}` }));
+
+/** Runs the line, and returns it with its wrong words in brackets, and its repair. */
+async function repair(command, host = 'node1') {
+  const services = [{ name: 'web', image: 'nginx:1.26', replicas: 2 }];
+  const start = { name: 'test', title: 'test', seed: 4, profile: 'docker', hosts, managers: 1, workers: 1, services };
+  const world = createCluster(start);
+  const runner = new CommandRunner(new WorldDriver(world, platform), hosts);
+  await runner.run('node1', 'docker network create -d overlay back', 100, 10);
+  const since = world.now;
+  await runner.run(host, command, 100, 12);
+  const before = [world.now, world.lastEventId, world.snapshot()];
+  const found = await repairLine(
+    { world, runner, platform },
+    { host, command, shell: runner.createShell(host) },
+    since,
+  );
+  expect([world.now, world.lastEventId, world.snapshot()]).toEqual(before);
+  const marks = (found?.wrong ?? []).toSorted((a, b) => b.from - a.from);
+  const marked = marks.reduce(
+    (line, { from, to }) => `${line.slice(0, from)}[${line.slice(from, to)}]${line.slice(to)}`,
+    command,
+  );
+  return [marked, found?.repaired?.replace(/[a-z]+_[a-z]+/, 'NAME') ?? null];
+}
+
+test.each([
+  ['[dokcer] node ls', 'docker node ls'],
+  ['docker [servcie] ls | grep web', 'docker service ls | grep web'],
+  ['docker [ls] service', 'docker service ls'],
+  ['docker [scale] web=3', 'docker service scale web=3'],
+  ['docker service scale [wbe]=3', 'docker service scale web=3'],
+  ['docker service scale [web] 3', 'docker service scale web=3'],
+  ['docker service logs -f [wbe]', 'docker service logs -f web'],
+  ['docker node promote [Node2]', 'docker node promote node2'],
+  ['docker node update --availability [drained] node2', 'docker node update --availability drain node2'],
+  ['docker service update [--replica]=3 web', 'docker service update --replicas=3 web'],
+  ['docker service update [-p] 81:80 web', 'docker service update --publish-add 81:80 web'],
+  ['docker service update web [nginx:1.27]', 'docker service update web --image nginx:1.27'],
+  ['docker service update --update-delay [10] web', 'docker service update --update-delay 10s web'],
+  ['docker service create [--global] nginx', 'docker service create --mode global nginx'],
+  ['docker service create --network [bakc] nginx', 'docker service create --network back nginx'],
+  [
+    'docker service create --constraint [node.role=worker] nginx',
+    'docker service create --constraint node.role==worker nginx',
+  ],
+  [
+    'docker service create [-v] data:/data redis',
+    'docker service create --mount type=volume,source=data,target=/data redis',
+  ],
+  ['docker service create \\\n  [--nmae] a nginx', 'docker service create \\\n  --name a nginx'],
+  ['docker [servce] [craete] [-replicas] 2 nginx', 'docker service create --replicas 2 nginx'],
+  [
+    'docker service create --name a nginx [--replicas] 2',
+    'docker service rm a && docker service create --name a --replicas 2 nginx',
+  ],
+  ['docker service create --name a [ngnix]', 'docker service update --image nginx a'],
+  ['docker service create [site] nginx', 'docker service rm NAME && docker service create --name site nginx'],
+  ['docker stack ps [web]', 'docker service ps web'],
+  ['docker run -d [ngnix]:1.27', 'docker run -d nginx:1.27'],
+  ['docker run --name box alpine [-it]', 'docker rm box && docker run --name box -it alpine'],
+  ['docker logs [web]', 'docker service logs web'],
+  // No correction is known, or the corrected line would not work either.
+  ['docker service ls [--nonsense]', null],
+  ['docker service rm [nothing]', null],
+  ['docker service [craete]', null],
+  ['docker service create [--nmae] web nginx', null],
+  ['docker service create [--nmae] a --constraint node.role==nobody nginx', null],
+  ['docker service ls', null],
+])('%s', async (marked, repaired) => {
+  expect(await repair(marked.replace(/[[\]]/g, ''))).toEqual([marked, repaired]);
+});
+
+test('a worker is offered no command that needs a manager', async () => {
+  expect(await repair('docker servcie ls', 'node2')).toEqual(['docker [servcie] ls', null]);
+});
