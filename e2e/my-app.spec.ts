@@ -86,7 +86,7 @@ test('a folder without a stack file runs its own code, and a failed build stops 
   };
   await expect.poll(status, PATIENCE).toContain('COPY gone .COPY failed');
   await expect(button(swarm, 'Build and deploy')).toBeEnabled();
-  await expect(page.getByText(/^Latest command:/).locator('..')).toContainText('docker build');
+  await expect(page.locator('[data-pinned-command]')).toContainText('docker build');
 });
 
 test('the search leads to the starter, and Faults to the failure test @long', async ({ swarm, page }) => {
