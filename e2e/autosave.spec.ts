@@ -13,7 +13,7 @@ async function openTab(context: BrowserContext, address = './'): Promise<SwarmPa
 const pause = (page: Page) => page.evaluate(() => window.swarmscope.time.pause());
 const hashOf = (page: Page) => page.evaluate(async () => (await window.swarmscope.share()).hash);
 
-test('a killed tab is restored without a question, and can start over @medium', async ({ swarm, context }) => {
+test('a killed tab is restored without a question, and can start over', async ({ swarm, context }) => {
   const { page } = swarm;
   await swarm.open('./?start=1+2');
   const terminal = await swarm.openTerminal('node1');

@@ -28,7 +28,7 @@ async function lineBetween(swarm: SwarmPage, left: string, right: string): Promi
   ];
 }
 
-test('a line partitions the network, and says beforehand what each side can do @medium', async ({ swarm }) => {
+test('a line partitions the network, and says beforehand what each side can do', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('?start=5%2B2');
   const line = await lineBetween(swarm, 'node2', 'node3');

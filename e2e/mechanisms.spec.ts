@@ -7,7 +7,7 @@ test.use({ viewport: { width: 1366, height: 650 } });
 const kill = (swarm, node) => swarm.page.evaluate((name) => window.swarmscope.fault('power-off', name), node);
 const openSessions = (swarm, leader) => swarm.drawn('session', `[data-state="open"][data-to="${leader}"]`);
 
-test('a dead worker misses heartbeats, and the leader sends a new task to the node that ranks first @medium', async ({
+test('a dead worker misses heartbeats, and the leader sends a new task to the node that ranks first', async ({
   swarm,
 }) => {
   await swarm.open('./?paused');

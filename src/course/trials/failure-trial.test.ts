@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { Student } from '../../testing/classroom/student.ts';
 import { LessonPlayer } from '../../testing/fixtures/lesson-player.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Compares container commands with recordings of real ones: busybox 1.35, and where they differ from it, bash 5.2 with
  * coreutils 9.1. Each line runs in a directory that `setup` has filled.

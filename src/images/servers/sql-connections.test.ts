@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
 import { sqlServer } from '../../testing/fixtures/runtime/sql-driver.ts';

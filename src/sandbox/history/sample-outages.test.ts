@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import type { OutageSpan } from '../../protocol/outage-span.ts';
 import { Disk, start, Tab } from '../../testing/fixtures/worker/fake-tab.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A replay goes on for as long as it takes, reports its progress, and can be cancelled without a loss. */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';

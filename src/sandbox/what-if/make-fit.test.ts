@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Each proposed change has been tested on a copy, and has the same effect in the real simulation. */
 
 import { describe, expect, test } from 'vitest';

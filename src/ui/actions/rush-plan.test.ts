@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { ambientOrder } from '../../protocol/network-call.ts';
 import { Visited } from '../../testing/fixtures/visited.ts';

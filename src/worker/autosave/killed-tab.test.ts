@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Kills a tab at random points of one session: during a command, a write or a reopening. Everything that was
  * acknowledged must survive. `e2e/autosave.spec.ts` does the same to real tabs, a few times.

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { createCluster } from '../../images/clusters.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A block answers for the services that it deploys, and only until they have started. */
 import { expect, test } from 'vitest';
 import { platform } from '../../../testing/fixtures/lesson-player.ts';

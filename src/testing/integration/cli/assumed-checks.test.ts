@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** A health check that is only assumed to pass says so in its log and in the failure test's report. */
 import { expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Tests `docker compose` on a swarm host, from `up` to `down`. */
 import { describe, expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';

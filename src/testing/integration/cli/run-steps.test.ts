@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** A `RUN` step fails the build if it certainly would in Docker, and never otherwise. */
 import { expect, test } from 'vitest';
 import { type CommandResult, swarmOf } from '../../fixtures/cli-user.ts';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Tests certificate renewal and expiry, root rotation in a running swarm, and rotated join tokens. */
 import { describe, expect, test } from 'vitest';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';

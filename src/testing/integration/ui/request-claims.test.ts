@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Checks the Network view's claims against the hosts' own state under random faults, also for requests from before the latest fault. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

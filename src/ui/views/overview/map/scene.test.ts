@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import type { RequestStep } from '../../../../protocol/request-story.ts';
 import { mapScene } from '../../../../testing/fixtures/ui/map-scene.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { Visited } from '../../../../testing/fixtures/visited.ts';
 import { briefRemarkOn } from './remarks.ts';
