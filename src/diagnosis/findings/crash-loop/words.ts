@@ -1,6 +1,7 @@
 /** The user-facing text for the finding that a service's tasks keep exiting. `figures` is the data from rule.ts. */
 
 import { t } from '@lingui/core/macro';
+import { programMismatchIn } from '../../../docker/program-mismatch.ts';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { exitExplanation } from '../../words/findings/task-words.ts';
 import type { Explanation, FindingText, FindingTextBuilder } from '../../words/findings/words.ts';
@@ -21,15 +22,17 @@ export const words: FindingTextBuilder<'crash-loop'> = ({ subject: { name: servi
           : t`${task} keeps exiting with code ${exitCode}.`,
     ...exitExplanation(figures),
     ...(reason.is === 'error' && { command: `docker service logs ${service}`, ...dependencyAdvice(figures) }),
-    ...(reason.is === 'error' && !figures.isRecovering && wrongCallText(task, figures)),
+    ...(reason.is === 'error' && !figures.isRecovering && mistakeText(task, figures)),
   };
 };
 
-/** A call to a wrong name or port says more than the log, which moves to the details. */
-function wrongCallText(
+/** A quoted command, or a call to a wrong name or port, says more than the log. */
+function mistakeText(
   task: string,
   { mismatch, unreached: target, log }: FindingFigures['crash-loop'],
 ): Partial<FindingText> {
+  const program = programMismatchIn(log);
+  if (program) return explainMismatch(program);
   if (!mismatch || !target) return {};
   return {
     symptom: t`${task} keeps exiting after it fails to call ${target}.`,

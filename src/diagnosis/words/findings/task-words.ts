@@ -1,12 +1,10 @@
 /** User-facing sentences about a task that has exited, shared by several findings and stories. */
 
 import { t } from '@lingui/core/macro';
-import { programMismatchIn } from '../../../docker/program-mismatch.ts';
 import type { ExitFigures } from '../../../protocol/finding.ts';
 import { memoryAdvice, wrongPlatformAdvice } from '../container-remedies.ts';
 import { errorText } from '../docker-terms.ts';
 import { isIntroduced } from '../introduced-terms.ts';
-import { explainMismatch } from '../mismatches/mismatch-text.ts';
 import { type Explanation, explanationOf } from './words.ts';
 
 /** The errors of common resolvers and servers for a name that DNS does not know. */
@@ -44,8 +42,6 @@ export function exitExplanation({ reason, log, node, error: message }: ExitFigur
     case 'unhealthy':
       return { cause: t`Swarm stopped it as unhealthy.` };
     case 'error': {
-      const mismatch = programMismatchIn(log);
-      if (mismatch) return explainMismatch(mismatch);
       if (CALLS_ITSELF.test(log))
         return {
           cause: t`In a container, localhost is that container itself, where nothing listens on that port.`,
