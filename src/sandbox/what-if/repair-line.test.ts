@@ -69,6 +69,8 @@ test.each([
   ['docker stack ps [web]', 'docker service ps web'],
   ['docker run -d [ngnix]:1.27', 'docker run -d nginx:1.27'],
   ['docker run --name box alpine [-it]', 'docker rm box && docker run --name box -it alpine'],
+  ['docker run alpine ["echo hi"]', 'docker run alpine echo hi'],
+  ['docker run alpine ["echo hi | wc"]', 'docker run alpine sh -c "echo hi | wc"'],
   ['docker logs [web]', 'docker service logs web'],
   // No correction is known, or the corrected line would not work either.
   ['docker service ls [--nonsense]', null],

@@ -3,6 +3,7 @@ import { suggestSpellings } from '../../../lib/spelling-suggestions.ts';
 import type { Misfit } from '../../../protocol/command-report.ts';
 import type { FindingOf, Refusal } from '../../../protocol/finding.ts';
 import type { Correction } from '../../../protocol/line-repair.ts';
+import type { ProgramMismatch } from '../../../protocol/mismatch.ts';
 import { after, movingBeforeImage, placesOf, replacing, withText, wordsAfter, wordsOf } from '../line-edits.ts';
 import { counterpartOf } from './misplaced-options.ts';
 
@@ -11,14 +12,16 @@ const ABOUT_A_WORD =
   /^(no-(service|node|stack|network|secret|config|container|volume|image|file)|(unknown|local)-network|empty-stack|(service|container|network|file)-name|(service|host)-port)$/;
 
 export function corrections({ figures }: FindingOf<'command-refused'>, line: string): Correction[] {
-  const { command, reason, names, similar, misfit, isService } = figures;
+  const { command, reason, names, similar, misfit, mismatch } = figures;
   const [name = ''] = names;
   // The finding outlasts other commands, such as `cat`.
   if (command !== '' && !line.includes('docker')) return [];
   if (misfit) return ofMisfit(misfit, command, line);
   if (reason === 'misplaced-option') return ofCounterpart(name, command, line);
-  if (reason === 'option-after-image') return ofStrayOption(name, line);
-  if (isService || reason === 'service-as-container') return asServiceCommand(command, name, line);
+  if (reason === 'option-after-image') return freeingName(movingBeforeImage(line, name), command, line);
+  if (mismatch?.of === 'program') return freeingName(ofProgram(mismatch, line), command, line);
+  if (mismatch?.of === 'scope' && (mismatch.is === 'service' || mismatch.is === 'stack'))
+    return ofKind(command, name, mismatch, line);
   return ABOUT_A_WORD.test(reason) ? ofName(reason, name, similar, line) : [];
 }
 
@@ -29,18 +32,28 @@ function ofName(reason: Refusal, name: string, similar: string | undefined, line
 }
 
 /** A container that could not start keeps its name. */
-function ofStrayOption(option: string, line: string): Correction[] {
-  const moved = movingBeforeImage(line, option);
-  const name = /--name[ =]([\w.-]+)/.exec(line.slice(0, moved[0]?.from))?.[1];
-  return name ? after(`docker rm ${name}`, moved) : moved;
+function freeingName(corrections: Correction[], command: string, line: string): Correction[] {
+  const name = command.endsWith(' run') && /--name[ =]([\w.-]+)/.exec(line.slice(0, corrections[0]?.from))?.[1];
+  return name ? after(`docker rm ${name}`, corrections) : corrections;
 }
 
-/** `docker logs web` and `docker stack ps web` were given a service. */
-function asServiceCommand(command: string, name: string, line: string): Correction[] {
-  const [place] = placesOf(line, command);
-  const verb = command.split(' ').at(-1);
-  const repaired = place && withText(line, place, `docker service ${verb}`);
-  return placesOf(line, name).map((wrong) => ({ ...wrong, repaired }));
+/** Quotes have made one word of a program and its arguments. */
+function ofProgram({ first, needsShell }: ProgramMismatch, line: string): Correction[] {
+  return wordsOf(line)
+    .filter(({ text }) => /^["']/.test(text) && text.startsWith(`${first} `, 1))
+    .map((word) => ({
+      ...word,
+      repaired: withText(line, word, needsShell ? `sh -c ${word.text}` : word.text.slice(1, -1)),
+    }));
+}
+
+/** The command is for another kind of object than the one that it names, as in `docker logs web`. */
+function ofKind(command: string, typed: string, meant: { is: string; name: string }, line: string): Correction[] {
+  const right = `docker ${meant.is} ${command.split(' ').at(-1)}`;
+  return placesOf(line, typed).map((place) => ({
+    ...place,
+    repaired: withText(line, place, meant.name).replace(command, right),
+  }));
 }
 
 /** An option of `docker run` was given to a service. */

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** The words of commands, tables and stack files have meanings, which come from the help and the glossary. */
 import { Terminal } from '@xterm/headless';
 import { beforeAll, describe, expect, test } from 'vitest';
