@@ -111,7 +111,7 @@ function finalByDiagnosis({ world }: Trial, plan: Plan): (observer: Observer) =>
     if (now - gainedAt < STUCK_FOR || (plan.kind === 'restart' && !plan.hasTakenEffect?.(snapshot))) return false;
     // A program may have been exiting for lack of a service that has only just returned.
     const isBack = (name: string): boolean => short.every(({ service }) => service !== name);
-    if (disturbedAt.entries().some(([name, at]) => isBack(name) && now - at < STUCK_FOR)) return false;
+    if ([...disturbedAt].some(([name, at]) => isBack(name) && now - at < STUCK_FOR)) return false;
     const { findings } = diagnose(world, world.snapshot());
     return short.every(({ id }) => isStuck(id, findings, now));
   };
