@@ -4,13 +4,13 @@ import { t } from '@lingui/core/macro';
 import { programMismatchIn } from '../../../docker/program-mismatch.ts';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { FindingTextBuilder } from '../../words/findings/words.ts';
-import { explainMismatch } from '../../words/mismatches/mismatch-text.ts';
 import { taskName } from '../../words/names.ts';
 
 export const words: FindingTextBuilder<'unhealthy'> = ({ figures }) => {
   const { task: name, node, stopped, output } = figures;
   const task = taskName(name, node);
-  const mismatch = programMismatchIn(output);
+  // The quotation ends before the first value, which may be a password.
+  const start = programMismatchIn(output) && /exec: "\S+( -\w(?= ))*/.exec(output)?.[0];
   const effect =
     stopped > 0
       ? t`Swarm replaces an unhealthy task, and sends no requests to a new one until it is healthy.`
@@ -22,7 +22,11 @@ export const words: FindingTextBuilder<'unhealthy'> = ({ figures }) => {
         : stopped === 1
           ? t`${task} was stopped as unhealthy.`
           : t`${task} fails its health check.`,
-    cause: mismatch ? explainMismatch(mismatch).cause : output ? t`The check says: “${output}”` : effect,
+    cause: start
+      ? t`The whole line is taken as one program's name, so use \`CMD-SHELL\`: “${start} …”`
+      : output
+        ? t`The check says: “${output}”`
+        : effect,
     details: output && effect,
     ...(node && stopped === 0 && { command: 'docker ps', host: node }),
     remedy: healthRemedy(figures),
