@@ -58,6 +58,23 @@ describe('a machine', () => {
     (source) => expect(run(source)).toBe('endless'),
   );
 
+  it.each(['while (true) {}', 'let isDone = false; const ready = () => isDone; while (!ready()) {}'])(
+    'stops %s early, because it changes nothing',
+    (text) => {
+      const machine = pool.machineFor(pool.newMemory());
+      expect(machine.deliver({ kind: 'input', text }, {} as Host)).toEqual({ kind: 'endless' });
+      expect(machine.instructions).toBeLessThan(30_000_000);
+    },
+  );
+
+  it('lets a loop go on that only counts, or waits for the clock', () => {
+    expect(run('let i = 0; while (i < 5e6) i++; i')).toBe('5000000');
+    let reads = 0;
+    const host = { now: () => (++reads > 150_000 ? 9 : 5), write() {} } as unknown as Host;
+    const event = { kind: 'input', text: 'while (Date.now() < 9) {}' } as const;
+    expect(pool.machineFor(pool.newMemory()).deliver(event, host)).toEqual({ kind: 'done' });
+  });
+
   it('serves another process after it was stopped deep in a call', () => {
     const depth = 'var depth = 0; try { (function f() { depth++; f() })() } catch {} depth';
     const usual = run(depth);

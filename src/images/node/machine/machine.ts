@@ -6,6 +6,7 @@ import { checkedArguments } from './call-arguments.ts';
 import { deriveKey } from './derive-key.ts';
 import { PAGE_BYTES, type Pages, pagesOf, writePages } from './pages.ts';
 import { QuickJs, type Value } from './quickjs.ts';
+import { Standstill } from './standstill.ts';
 
 /** The container's side of one event. */
 export type Host = HostCalls & { random(): number };
@@ -43,8 +44,9 @@ const NATIVE = [
 ];
 const ENTRIES = ['deliver', 'preload', 'resolveModule', 'loadModule', 'rejected'] as const;
 
-/** Unwinds QuickJS. */
+/** These unwind QuickJS. */
 class Exited extends Error {}
+class StandsStill extends Error {}
 
 /** The guest's compiled scripts and its memory after `boot`, with which every process begins. */
 export interface Prepared {
@@ -61,6 +63,9 @@ export class Machine {
   /** The memory, as far as it has not changed since. */
   private pages: Pages;
   private hasChanged = false;
+  private hostCalls = 0;
+  /** Null outside an event. */
+  private standstill: Standstill | null = null;
 
   constructor(prepared?: Prepared) {
     if (prepared) this.prepared = prepared;
@@ -76,6 +81,11 @@ export class Machine {
       nowMs: () => {
         this.charge(INSTRUCTIONS.call);
         return this.host?.now() ?? 0;
+      },
+      poll: () => {
+        const { memory, __stack_pointer: stack } = this.js.exports;
+        const live = (): Int32Array => new Int32Array(memory.buffer, stack.value);
+        if (this.standstill?.isReached(this.instructions, this.hostCalls, live)) throw new StandsStill();
       },
     });
     this.stackTop = this.js.exports.__stack_pointer.value;
@@ -108,6 +118,7 @@ export class Machine {
     for (const name of ENTRIES) entries[name] = js.get(js.get(global, 'guest'), name);
     js.evaluate('delete globalThis.native; delete globalThis.guest', 'node:internal');
     js.exports.qjs_set_module_loader(1);
+    js.exports.qjs_set_interrupt_handler(1);
     js.exports.qjs_set_promise_rejection_handler(1);
     js.exports.qjs_set_memory_limit(MOST_HEAP_BYTES);
     js.exports.qjs_run_gc();
@@ -139,6 +150,7 @@ export class Machine {
   /** Counts work that is done for the guest. */
   charge(instructions: number): void {
     const { fuel } = this.js.exports;
+    this.hostCalls++;
     fuel.value = Math.max(-1, fuel.value - instructions);
   }
 
@@ -181,6 +193,7 @@ export class Machine {
     const { js } = this;
     this.host = host;
     this.hasChanged = true;
+    this.standstill = new Standstill();
     const heapBefore = this.heapBytes;
     js.exports.fuel.value = MOST_INSTRUCTIONS;
     try {
@@ -195,6 +208,7 @@ export class Machine {
       return error.isUncatchable ? OUT_OF_MEMORY : { kind: 'fault', text: error.text };
     } catch (error) {
       if (error instanceof Exited) return { kind: 'exited' };
+      if (error instanceof StandsStill) return { kind: 'endless' };
       if (js.exports.fuel.value < 0)
         return this.heapBytes - heapBefore > ENDLESS_GROWTH ? OUT_OF_MEMORY : { kind: 'endless' };
       // Chromium and Safari have the first words, and Firefox the others.
@@ -202,6 +216,7 @@ export class Machine {
       return { kind: 'fault', text: String(error) };
     } finally {
       this.host = null;
+      this.standstill = null;
     }
   }
 

@@ -25,7 +25,7 @@ type Exports = Record<
   | `qjs_${'free_value' | 'free_cstring' | 'dup_value' | 'promise_state' | 'promise_result' | 'run_gc'}`
   | `qjs_new_${'string' | 'number' | 'object' | 'host_function' | 'uint8_array'}`
   | `qjs_get_${'global' | 'undefined' | 'true' | 'false' | 'exception' | 'string_len' | 'prop_string' | 'bytes' | 'allocated_size'}`
-  | `qjs_set_${'prop_string' | 'memory_limit' | 'max_stack_size' | 'module_loader' | 'promise_rejection_handler'}`
+  | `qjs_set_${'prop_string' | 'memory_limit' | 'max_stack_size' | 'interrupt_handler' | 'module_loader' | 'promise_rejection_handler'}`
   | `qjs_is_${'exception' | 'uncatchable_error' | 'string'}`,
   (...args: number[]) => number
 > & {
@@ -43,6 +43,8 @@ export interface Imports {
   /** The values are borrowed. */
   rejected(promise: Value, reason: Value, isHandled: boolean): void;
   nowMs(): number;
+  /** QuickJS calls it now and then while it computes. It may throw, to stop that. */
+  poll(): void;
 }
 
 const ENOSYS = 52;
@@ -75,7 +77,10 @@ export class QuickJs {
         imports.rejected(promise, reason, isHandled !== 0);
         this.free(promise, reason);
       },
-      host_interrupt: () => 0,
+      host_interrupt: (): number => {
+        imports.poll();
+        return 0;
+      },
       host_get_timezone_offset: () => 0,
     };
     const wasi = {
