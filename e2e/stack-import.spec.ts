@@ -137,7 +137,7 @@ test('the private values of a folder leave the page only on request @long', asyn
   await page.getByRole('button', { name: 'Share this moment' }).click();
   await expect(page.getByRole('region', { name: 'Needed values' })).toContainText('File conf/default.conf');
   await page.getByText('Files and other values').click();
-  await expect(page.getByRole('dialog')).toContainText(/File settings\.ini.*Variable DB_PASSWORD/s);
+  await expect(page.getByRole('dialog')).toContainText(/File settings\.ini.*Variable POSTGRES_PASSWORD/s);
   await page.getByText('Other formats').click();
   for (const name of ['Download as a file', 'Events as JSON', 'Script for real Docker hosts', 'Terminal as asciicast'])
     expect(await download(name), name).not.toMatch(/PRIVATE(?! KEY)|UNUSED/);
@@ -182,7 +182,9 @@ test('the Share dialog offers only the link that its checkbox describes @long', 
   await dialog.getByRole('button', { name: 'Copy' }).click();
   await expect(dialog).toContainText('Link copied.');
 
-  expect(await offeredAfterClick()).toContain(masked);
+  const unmasked = await link.inputValue();
+  expect(await offeredAfterClick()).not.toContain(unmasked);
+  await expect(link).toHaveValue(masked);
   // The clipboard still holds the link with the private values.
   await expect(dialog).not.toContainText('Link copied.');
 });
