@@ -278,7 +278,9 @@ test('the clicker opens the experiment of a scene and leaves it, from either win
   for (let index = 1; index <= last; index++) await presenter.stepTo(talk, index);
   await expect(page.getByRole('button', { name: 'Try it on many copies' })).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(answerOf(page)).toContainText(/Worse: a leader would be elected about \d+ ms later/, ANSWER);
+  await expect(answerOf(page)).toContainText(/Worse: .* never have a leader .* in \d+ of 50 runs/, ANSWER);
+  // These runs end before any task is replaced.
+  await expect(answerOf(page)).not.toContainText('tasks');
   await page.keyboard.press('PageDown');
   await expect(screenOf(page)).toBeHidden();
 

@@ -339,7 +339,7 @@ export class Experiment {
     const { leaderless = 0 } = outcome.figures;
     const facts = { hit, hitsLeader, dependencies: dependenciesIn(trial.world, observer.snapshot) };
     return {
-      run: { ...outcome, ...(isElection && { figures: { leaderless } }), ...facts, ...(error && { error }) },
+      run: { ...outcome, ...(isElection && { figures: { leaderless }, short: [] }), ...facts, ...(error && { error }) },
       gone: without(this.#offering, offeringOf(led)),
     };
   }
