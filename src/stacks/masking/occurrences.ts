@@ -76,9 +76,15 @@ function byStart<Item>(values: Iterable<string>, itemOf: (value: string) => Item
   return groups;
 }
 
+/** A number for the characters at a position. It rules out most positions without the cost of cutting the text. */
+const startCode = (text: string, at: number): number =>
+  ((text.charCodeAt(at) << 16) ^ (text.charCodeAt(at + 1) << 8) ^ text.charCodeAt(at + 2)) & 0xffffff;
+
 function wholeValues(values: ReadonlyMap<string, unknown>): Finder {
   const lengths = byStart(values.keys(), ({ length }) => length);
+  const starts = new Set([...lengths.keys()].map((start) => startCode(start, 0)));
   return (text, at) => {
+    if (!starts.has(startCode(text, at))) return null;
     for (const length of lengths.get(text.slice(at, at + SHORTEST)) ?? []) {
       const value = text.slice(at, at + length);
       if (values.has(value) && standsAlone(text, at, at + value.length)) return [at, at + value.length, value];

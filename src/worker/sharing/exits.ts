@@ -89,6 +89,7 @@ async function neededFor(
         start: { ...session.start, earlier: session.earlier ?? [] },
         run,
         aftermath: run.id === (session.branch ?? 1) ? aftermath : undefined,
+        eventOf: (id) => (session.branches ? travel.branches[run.id - 1]! : travel.branch).world.event(id),
         valuesIn: (part) => values.listedIn(part),
         masker: (included) => (part) => values.mask(part, standIn, included),
         isLikely: (value) =>

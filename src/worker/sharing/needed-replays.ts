@@ -4,7 +4,7 @@
  */
 
 import type { Formation } from '../../protocol/earlier-rules.ts';
-import type { Micros } from '../../protocol/events.ts';
+import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import { Slices } from '../../sandbox/replay/slices.ts';
 import type { SavedRun } from '../../sandbox/saved/saved-session.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
@@ -25,6 +25,8 @@ export interface MaskedRun {
   run: SavedRun;
   /** The hash of the original after its aftermath. Absent: only its end is compared. */
   aftermath?: string | undefined;
+  /** An event of the original, unless its trace has forgotten it. */
+  eventOf(id: EventId): TraceEvent | undefined;
   /** The private values of a part of the session. */
   valuesIn(part: unknown): readonly string[];
   /** Returns a function that masks a part of the session, except for these values. */
@@ -41,6 +43,8 @@ export async function neededIn(
 ): Promise<string[]> {
   const replays = new Replays(masked, platform);
   const needed = [...known];
+  /** The suspects of earlier rounds. Those that were not needed then are tried last. */
+  const suspected = new Set<string>();
   for (;;) {
     const strayed = await replays.play(new Set(needed), Infinity);
     if (strayed === null) return needed;
@@ -50,7 +54,9 @@ export async function neededIn(
       .valuesBefore(strayed)
       .filter((value) => !needed.includes(value))
       .reverse();
-    const suspects = [...latest.filter(masked.isLikely), ...latest.filter((value) => !masked.isLikely(value))];
+    const rankOf = (value: string): number => (suspected.has(value) ? 2 : 0) + (masked.isLikely(value) ? 0 : 1);
+    const suspects = latest.toSorted((a, b) => rankOf(a) - rankOf(b));
+    for (const value of suspects) suspected.add(value);
     let count = 1;
     for (; !(await isEnough(new Set([...needed, ...suspects.slice(0, count)]))); count *= 2)
       if (count >= suspects.length) return needed;
@@ -132,7 +138,7 @@ class Replays {
       const { at, after } = inputs[index] ?? { at: run.at, after: run.executed };
       const isOnTrack = await slices.advance(world, at, (until) => {
         replayer.playTo(until);
-        return world.executed <= after;
+        return world.executed <= after && !this.#hasOtherEvents(world);
       });
       if (isOnTrack) replayer.playToPosition({ at, executed: after, inputs: index });
       if (!isOnTrack || world.executed !== after || (world.nextEventAt ?? at) < at) return index;
@@ -152,6 +158,14 @@ class Replays {
     return limit === inputs.length || aftermath === undefined || aftermathOf(world) === aftermath
       ? null
       : inputs.length + 1;
+  }
+
+  /** Ends a failing try long before the next input. That may be minutes away, with programs that crash and start again. */
+  #hasOtherEvents(world: World): boolean {
+    const { lastEventId, now } = world;
+    const [own, original] = [world.event(lastEventId), this.#masked.eventOf(lastEventId)];
+    if (own && original && (own.at !== original.at || own.kind !== original.kind)) return true;
+    return (this.#masked.eventOf(lastEventId + 1)?.at ?? now) < now;
   }
 
   #versionOf(part: unknown): string {
