@@ -15,6 +15,7 @@ import { drawing } from './drawing/drawing.ts';
 import { elections } from './elections.ts';
 import { checklist, failureTest } from './failure-test.ts';
 import { features } from './features/features.ts';
+import { ownApplication } from './features/own-application.ts';
 import { atRest, firstScreen } from './first-screen/first-screen.ts';
 import { lessonPage } from './first-screen/lesson-page.ts';
 import { links } from './first-screen/links.ts';
@@ -65,6 +66,7 @@ const sections: readonly Section[] = [
   whatIf,
   ownCode,
   features,
+  ownApplication,
   elections,
   grading,
   start,
