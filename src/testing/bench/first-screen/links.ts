@@ -19,6 +19,7 @@ const LINKS = [
     act: awaitText,
     aim: targets.lessonLinkRatio,
   },
+  { what: "the plain address's prompt", query: '', act: awaitPrompt, aim: targets.promptRatio },
   { what: 'a linked scene can be played', query: '?scene=leader-dies', act: awaitScene, aim: 1 },
 ] as const;
 type Link = (typeof LINKS)[number];
@@ -71,6 +72,17 @@ function timesOf(what: string, arrivals: readonly Arrival[]): Measurement {
   const requests = new Set(sent.map(({ file }) => file)).size;
   const times = arrivals.map(({ shown }) => shown);
   return row(what, 'ms', times, { beside: `first visit: ${requests} files, ${Math.round(kilobytes(sent))} KB` });
+}
+
+/** Runs in the page before any of its scripts. Unlike in `visit.ts`, the user presses nothing. */
+function awaitPrompt(limitMs: number): void {
+  window.benchVisit = (async () => {
+    while (!document.querySelector('.xterm-rows')?.textContent.includes('~$')) {
+      if (performance.now() > limitMs) throw new Error('The page never showed its prompt.');
+      await new Promise(requestAnimationFrame);
+    }
+    return { shown: performance.now() };
+  })();
 }
 
 /** Runs in the page before any of its scripts. A scene can be played once its cluster is drawn and the presenter waits. */

@@ -60,8 +60,9 @@ function actAsUser(limitMs: number): void {
     return performance.now();
   };
   const shows = (selector: string, text: RegExp): Promise<number> =>
-    until(String(text), () => text.test(document.querySelector(selector)?.textContent ?? ''));
+    until(String(text), () => [...document.querySelectorAll(selector)].some((one) => text.test(one.textContent)));
   const act = async (): Promise<Moments> => {
+    // The terminal leaves the leader when that dies, so there may be two.
     const prompt = shows('.xterm-rows', /~\$/);
     await shows('#stage', /node5/);
     // The cluster is on screen when the next frame begins.
