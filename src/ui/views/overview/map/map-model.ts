@@ -7,6 +7,7 @@ import { t } from '@lingui/core/macro';
 import { isOutOfContact } from '../../../../diagnosis/assessment/assess.ts';
 import { isInDoubt } from '../../../../diagnosis/assessment/nodes.ts';
 import { cached } from '../../../../lib/cached.ts';
+import { keep } from '../../../../lib/keep-rows.ts';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { reservedByNode } from '../../../state/reservations.ts';
@@ -57,6 +58,8 @@ export class MapModelBuilder {
   /** By host name. Tasks without a node are under null. */
   readonly #tiles = new Map<string | null, Memo<MapTile[]>>();
   readonly #nodes = new Map<string, Memo<MapNode> & { text: string }>();
+  /** The same string while it is equal, or each host would compare all of its characters. */
+  #servicesKey = '';
   readonly #looks = new Map(rememberedServiceStyles);
 
   /** `shown` has the rows of `snapshot` that pass the filter. */
@@ -107,6 +110,7 @@ export class MapModelBuilder {
     const isFiltered = shown.tasks !== snapshot.tasks;
     const services = new Map<string | null, ServiceView>(shown.services.map((service) => [service.id, service]));
     const sharedKey = `${isFiltered} ${shown.services.map(({ id, image, left }) => [id, image, !left])}`;
+    this.#servicesKey = keep(this.#servicesKey, sharedKey);
     const machines: MachineView[] = [];
     const unsteadyTasks = new Set<TaskView>();
     const drafts: { name: string | null; inputs: unknown[]; slots: TileOrRef[] }[] = [];
@@ -114,7 +118,7 @@ export class MapModelBuilder {
     for (const machine of [undefined, ...shown.machines]) {
       const name = machine?.name ?? null;
       const hostTasks = this.#grouped?.on.get(name) ?? NO_TASKS;
-      const inputs = tileInputs(sharedKey, machine, hostTasks, snapshot);
+      const inputs = tileInputs(this.#servicesKey, machine, hostTasks, snapshot);
       if (isCurrent(this.#tiles.get(name), inputs)) continue;
       const node = nodeWithId(snapshot, machine?.nodeId ?? null);
       const isUp = machine?.power && node?.state !== 'down' && !isInDoubt(machine, node);
