@@ -131,7 +131,7 @@ test('a file of nano, a What if and a question survive a reload, and the lesson 
   await expect(keep.chapters).toHaveText([/Storing motd/, /node5 loses power/, /What if .* when node5 lost power\?/]);
   await expect(keep.chapter).toContainText('placeholder1');
   await keep.screen.getByText(/^Files and other values: 0 of/).click();
-  await keep.screen.getByRole('checkbox', { name: /motd/ }).first().check();
+  for (const name of [/^File .*motd/, /^Config motd/]) await keep.screen.getByRole('checkbox', { name }).check();
   await expect(keep.chapter).toContainText('hello [class]', { timeout: 60_000 });
   await keep.show('node5 loses power');
   await button(keep.chapter, 'Ask for a prediction').click();
