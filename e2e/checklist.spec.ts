@@ -34,7 +34,7 @@ test('the first broken promise can be watched, and its remedy leads to the next 
   await button('Apply and deploy').click();
   await swarm.advanceUntil('the remedy', ({ commands }) => commands!.file!.at !== deployedAt, 300);
   await swarm.advance(90);
-  // The new volume is empty, which leaves the promise open.
-  await expect(promises).toContainText('Keeps its data: not tested', patience);
+  // The new volume is empty, so the test stores a note on its copy.
+  await expect(promises).toContainText('Keeps its data: kept', patience);
   await expect(swarm.caption).toContainText('Visitors get errors while app is updated', patience);
 });

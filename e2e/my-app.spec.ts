@@ -47,10 +47,8 @@ test('the starter is found, deployed, changed, made to survive and downloaded @m
     await button(swarm, 'Apply and deploy').click();
     await swarm.advanceUntil('the deployment', ({ commands }) => commands!.file!.at !== before, 300);
   }
-  await expect(swarm.caption).toContainText('db holds nothing yet', PATIENCE);
-  await swarm.advance(60);
-  await swarm.run('node2', 'curl -s -d text=tea localhost:8080');
-  await swarm.advance(5);
+  // The caption tells the deployment first.
+  await swarm.advance(90);
   await expect(swarm.caption).toContainText('notes keeps all five promises', PATIENCE);
 
   const download = page.waitForEvent('download');

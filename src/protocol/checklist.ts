@@ -31,6 +31,8 @@ export interface PromiseVerdict {
   /** The services on which it rests, and whose real programs did not run. */
   standIns: readonly string[];
   breach?: Breach;
+  /** No request of the test has written anything. */
+  isReadOnly?: true;
   /** It is judged once one of these services, by id, holds data. */
   awaitsData?: readonly string[];
 }
@@ -60,6 +62,8 @@ export interface Remedy extends Omit<Fix, 'services'> {
   words: string;
   /** The commands that must run before the files are deployed. */
   commands: readonly string[];
+  /** Those that must run after it. */
+  afterwards: readonly string[];
   files: FixedFiles;
 }
 

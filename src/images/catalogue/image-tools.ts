@@ -179,7 +179,8 @@ function isAddedByBuild({ history = [], files = {} }: Image, name: string): bool
 }
 
 /** Returns the optional tools of an image as it was pulled, or null if they are not known. */
-function toolsOf(image: Image): string[] | null {
+/** Returns null for an image that the catalogue lacks. */
+export function toolsOf(image: Pick<Image, 'origin'>): string[] | null {
   const metadata = metadataOfImage(image);
   if (!metadata) return null;
   const { tag } = originOf(image);

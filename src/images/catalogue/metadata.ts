@@ -75,7 +75,7 @@ export function originOf({ origin = '' }: Pick<Image, 'origin'>): { repository: 
 }
 
 /** Returns the metadata of an image's origin, whatever it has been tagged as since. */
-export function metadataOfImage(image: Image): ImageMetadata | undefined {
+export function metadataOfImage(image: Pick<Image, 'origin'>): ImageMetadata | undefined {
   return metadataOfOrigin(image.origin ?? '') ?? undefined;
 }
 

@@ -16,6 +16,7 @@ import { Observer } from '../../sandbox/observer/observer.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { filesInContainers } from './container-files.ts';
 import { type Marker, writeMarkers, writtenMarkers } from './data-markers.ts';
+import { submitForms, type Write } from './form-writes.ts';
 import { type Observation, STEP, watchPlan } from './plan-watch.ts';
 import { findRoutes, isBroken, type Route, works } from './routes.ts';
 import type { StackPlaces } from './stack-places.ts';
@@ -56,6 +57,8 @@ export interface Baseline extends TestSettings {
   markers: readonly Marker[];
   /** The user's own programs' writes outside every mount, by service id. Only the checklist looks. */
   looseFiles: ReadonlyMap<string, readonly string[]>;
+  /** The forms of those programs, which only the checklist submits, on a copy of its own. */
+  writes: readonly Write[];
 }
 
 /** A port that does not answer at first is tried again after this time. */
@@ -103,11 +106,13 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
     ({ code }) => TRAITS[code].category === 'firewall' || TRAITS[code].category === 'link',
   );
   const copy = trial.freeze();
-  const hasOwnCode = isChecklist && services.some(({ isOwnCode }) => isOwnCode);
+  const used = isChecklist && services.some(({ isOwnCode }) => isOwnCode) ? copy() : null;
+  const writes = used ? await submitForms(used, probed, services) : [];
   return {
     ...settings,
     copy,
-    looseFiles: hasOwnCode ? await filesInContainers(copy(), Object.values(files)) : new Map(),
+    looseFiles: used ? filesInContainers(used) : new Map(),
+    writes,
     unmarkedCopy,
     ignored,
     snapshot,
@@ -119,7 +124,9 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
     services,
     probed,
     routes: probed.filter(works),
-    suspect: probed.filter((route) => isBroken(route) || (hasNetworkFault && works(route))),
+    suspect: probed.filter(
+      (route) => isBroken(route) || (isChecklist && route.isRefusedByStandIn) || (hasNetworkFault && works(route)),
+    ),
     markers: writtenMarkers(trial, written).filter(
       ({ serviceId }) => !broken.has(serviceId) && !ignored.has(serviceId),
     ),

@@ -4,14 +4,12 @@ import { isArchive } from '../../lib/archive.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
 import { standingsOf } from '../../sandbox/observer/standing.ts';
 import { DISPOSABLE, mountOf } from './data-markers.ts';
-import { findRoutes } from './routes.ts';
 import { inspect } from './subjects.ts';
 
 const NO_DATA = /^\/(etc|dev|proc)\/|\/(node_modules|\.npm)\/|(\.(log|pid|sock|lock)|lock\.json|\/package\.json)$/;
 
-/** Returns the paths by the id of the service, after a request on every route. The trial is used up. */
-export async function filesInContainers(trial: Trial, texts: readonly string[]): Promise<Map<string, string[]>> {
-  await findRoutes(trial, texts);
+/** Returns the paths by the id of the service. */
+export function filesInContainers(trial: Trial): Map<string, string[]> {
   const found = new Map<string, string[]>();
   for (const [id, { live }] of standingsOf(trial.world.snapshot())) {
     const paths = live.flatMap((task) => {

@@ -22,6 +22,8 @@ export interface Route {
   status: number | null;
   /** The service's program is modelled, and listens on none of the service's published ports. */
   isRefused?: boolean;
+  /** The same for a stand-in. Only the checklist counts that, since a file of the real program may set its port. */
+  isRefusedByStandIn?: boolean;
   /** The id of the service whose labels ask for this route, if no request gets through to it. */
   misses?: string;
   /** The ids of the services that the request passed through. */
@@ -128,8 +130,9 @@ export async function findRoutes(
       const isUnrouted = found[0]!.status === 503 && found[0]!.reaches.size === 1 && found.some(works);
       own.push(...found.slice(Number(isUnrouted)));
     }
-    const isRefused = !first.container.standIn && own.every((route) => route.isRefused);
-    routes.push(...own.map((route) => ({ ...route, isRefused })));
+    const isDeaf = own.every((route) => route.isRefused);
+    const isRefusedByStandIn = isDeaf && first.container.standIn === true;
+    routes.push(...own.map((route) => ({ ...route, isRefused: isDeaf && !isRefusedByStandIn, isRefusedByStandIn })));
   }
   routes.push(...deadRoutes(snapshot, asked, throughTraefik, routes));
   const isDeep = (route: Route): number => Number(route.reaches.size > 1);
@@ -171,14 +174,18 @@ function addsTo(found: readonly Route[], route: Route): boolean {
   return [...route.reaches].some((id) => !found.some((other) => works(other) && other.reaches.has(id)));
 }
 
-async function probe(trial: Trial, route: Omit<Route, 'status' | 'reaches' | 'dialled'>): Promise<Route> {
+type Target = Omit<Route, 'status' | 'reaches' | 'dialled'>;
+
+/** Sends one request, and waits for its end. With `form`, it posts these URL-encoded fields. */
+export async function send(trial: Trial, route: Target, form?: string): Promise<CallResult> {
   const { world } = trial;
   const { node, port, host, path, tls } = route;
   const hello = tls && { tls: { serverName: host, trusted: null, nowMs: 0 } };
+  const headers: Record<string, string> = form ? { 'Content-Type': 'application/x-www-form-urlencoded' } : {};
   const id = world.openConnection('outside', {
     kind: 'connect',
     target: { host: node, port, protocol: 'tcp' },
-    request: { protocol: 'http', method: 'GET', path, host, headers: {}, body: '', ...hello },
+    request: { protocol: 'http', method: form ? 'POST' : 'GET', path, host, headers, body: form ?? '', ...hello },
     timeoutMs: REQUEST_TIMEOUT_MS,
   });
   let result: CallResult | undefined;
@@ -186,6 +193,12 @@ async function probe(trial: Trial, route: Omit<Route, 'status' | 'reaches' | 'di
     await trial.advance(STEP);
     for (const reply of world.takeReplies()) if (reply.type === 'answered' && reply.id === id) ({ result } = reply);
   }
+  return result;
+}
+
+async function probe(trial: Trial, route: Target): Promise<Route> {
+  const { world } = trial;
+  const result = await send(trial, route);
   const reaches = reachedBy(result.flow, world.snapshot()).add(route.serviceId);
   const dialled = new Map(
     hopsOf(result.flow, world.snapshot()).flatMap(({ from, to, target }) =>
@@ -194,7 +207,7 @@ async function probe(trial: Trial, route: Omit<Route, 'status' | 'reaches' | 'di
   );
   const isRefused = !result.ok && result.reason === 'connection refused';
   // A port without TLS answers the handshake with 400.
-  const status = result.ok && !(tls && result.response.status === 400) ? result.response.status : null;
+  const status = result.ok && !(route.tls && result.response.status === 400) ? result.response.status : null;
   return { ...route, status, reaches, dialled, isRefused };
 }
 

@@ -28,6 +28,8 @@ let ticket = 0;
 let tested: { deployedAt: Micros | undefined; at: Micros } | null = null;
 /** What is known of the deployed version, which outlasts a further test of it. */
 let deployed: { project?: Checklist['project']; failed?: FailedRequest | null; filled?: string } = {};
+/** A remedy's commands are yet to follow its deployment. Until they have, the stack is known to fail. */
+let isRepairing = false;
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 function isOutdated(state: ClusterState): boolean {
@@ -69,18 +71,19 @@ function noteFailedRequest({ snapshot, branch }: ClusterState): void {
   if (deployed.failed && checklist) show(checklist);
 }
 
+function check(state: ClusterState): void {
+  if (!state.snapshot || isRepairing) return;
+  if (!isOutdated(state)) return noteFailedRequest(state);
+  if (tested?.deployedAt !== state.snapshot.commands?.file?.at) deployed = {};
+  tested = { deployedAt: state.snapshot.commands?.file?.at, at: state.snapshot.now };
+  const mine = ++ticket;
+  resetChecklist(true);
+  clearTimeout(timer);
+  timer = setTimeout(() => void run(mine), PAUSE_MS);
+}
+
 /** Tests the stack now, and again after each change to it. Returns a function that stops that. */
 export function keepChecking(): () => void {
-  const check = (state: ClusterState): void => {
-    if (!state.snapshot) return;
-    if (!isOutdated(state)) return noteFailedRequest(state);
-    if (tested?.deployedAt !== state.snapshot.commands?.file?.at) deployed = {};
-    tested = { deployedAt: state.snapshot.commands?.file?.at, at: state.snapshot.now };
-    const mine = ++ticket;
-    resetChecklist(true);
-    clearTimeout(timer);
-    timer = setTimeout(() => void run(mine), PAUSE_MS);
-  };
   check(useCluster.getState());
   return useCluster.subscribe(check);
 }
@@ -108,7 +111,7 @@ export async function findRemedies(promise: PromiseId): Promise<void> {
 }
 
 /** Puts the change into the editor, where Undo takes it back, and deploys it. */
-export const applyRemedy = ({ files: { before, after }, commands }: Remedy): Promise<void> =>
+export const applyRemedy = ({ files: { before, after }, commands, afterwards }: Remedy): Promise<void> =>
   withChecklistError(async () => {
     const { host } = useChecklist.getState().checklist!;
     const paths = Object.keys(after).map(homePath);
@@ -124,7 +127,16 @@ export const applyRemedy = ({ files: { before, after }, commands }: Remedy): Pro
     });
     for (const [name, text] of edits) replaceText(name, text);
     if (edits[0]) chooseFile(edits[0][0]);
-    await buildAndDeploy(commands);
+    isRepairing = afterwards.length > 0;
+    if (isRepairing) {
+      ticket++;
+      resetChecklist(true);
+    }
+    await buildAndDeploy(commands, afterwards);
+    if (!isRepairing) return;
+    isRepairing = false;
+    tested = null;
+    check(useCluster.getState());
   });
 
 onMessage('checklist-progress', (message) => {
@@ -138,6 +150,7 @@ onMessage('remedies-progress', ({ ticket: theirs, promise, remedies }) => {
 onNewSession(() => {
   ticket++;
   tested = null;
+  isRepairing = false;
   clearTimeout(timer);
   resetChecklist(false);
 });

@@ -51,8 +51,8 @@ async function typeAll(host: string, commands: readonly string[]): Promise<boole
   return true;
 }
 
-/** Saves, and runs `first` and then the folder's commands. Resolves to true if the stack has been deployed. */
-export async function buildAndDeploy(first: readonly string[] = []): Promise<boolean> {
+/** Saves, and runs `first`, the folder's commands and `last`. Resolves to true if the stack has been deployed. */
+export async function buildAndDeploy(first: readonly string[] = [], last: readonly string[] = []): Promise<boolean> {
   if (get().isRunning) return false;
   const wanted = place();
   set({ isRunning: true, need: null });
@@ -62,7 +62,7 @@ export async function buildAndDeploy(first: readonly string[] = []): Promise<boo
     if ((await saveAllFiles()) !== null) return false;
     if (first.length > 0 && !(await typeAll(wanted.host, first))) return false;
     const { commands, need } = (await call({ call: 'plan-project', ...wanted })).plan;
-    if (!need || get().skipped.includes(need.text)) return await typeAll(wanted.host, commands);
+    if (!need || get().skipped.includes(need.text)) return await typeAll(wanted.host, [...commands, ...last]);
     set({ need });
   } catch (error) {
     setStatus((error as Error).message);

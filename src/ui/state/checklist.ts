@@ -19,6 +19,8 @@ export interface Announcement {
   at: Micros;
   /** The experiment that Watch it plays. */
   experiment: string | null;
+  /** No promise is broken. */
+  isSuccess?: true;
 }
 
 export interface ChecklistState {

@@ -3,6 +3,7 @@ import { credentialsFor } from '../../cli/docker/registry/credentials.ts';
 import { FILE_SERVER } from '../../content/scenarios/my-app.ts';
 import type { DeployedFile } from '../../protocol/command-report.ts';
 import { isWithin } from '../../protocol/host-files.ts';
+import { standingsOf } from '../../sandbox/observer/standing.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
 import { HOME } from '../../shell/shell.ts';
 import { exportProject } from '../../stacks/import/deploy/export-project.ts';
@@ -61,5 +62,8 @@ export const plan: Handler<'plan-project'> = async (session, place) => {
 export const exportFolder: Handler<'export-project'> = async (session, place) => {
   const { folder, snapshot } = await read(session, place);
   const simulated = [...snapshot.machines.flatMap(({ name, address }) => [name, address]), FILE_SERVER];
-  return { project: exportProject(folder, simulated) };
+  const standIns = [...standingsOf(snapshot).values()].flatMap(({ service, live }) =>
+    live.some(({ container }) => container.standIn) ? service.name : [],
+  );
+  return { project: exportProject(folder, simulated, standIns) };
 };

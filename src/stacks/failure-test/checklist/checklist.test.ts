@@ -26,10 +26,10 @@ test('the starter breaks three promises, and its remedies lead to all five', SLO
   await stack.apply(shared);
   const { applied, checklist } = await stack.follow();
   expect(applied).toEqual(['Add a health check', 'Roll back on failure']);
-  expect(checklist.verdicts[2]).toMatchObject({ state: 'untested', note: expect.stringMatching(/^db holds nothing/) });
+  expect(statesOf(checklist), 'the form gives the new volume its data').toEqual(ALL_KEPT);
+  expect(checklist.verdicts[0].isReadOnly).toBeUndefined();
   expect((await stack.run('cat stack.yml')).match(/failure_action: rollback/g), 'also for db').toHaveLength(2);
   await stack.run('curl -s -d text=tea localhost:8080');
-  expect(statesOf(await stack.check())).toEqual(ALL_KEPT);
 
   const node = (await stack.run('docker service ps -f desired-state=running --format {{.Node}} notes_db')).trim();
   await stack.swarm.fault('power-off', node);

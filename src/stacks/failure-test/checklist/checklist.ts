@@ -8,6 +8,7 @@ import { beginTest } from '../failure-test.ts';
 import type { Plan } from '../plan.ts';
 import { idOf, runExperiments, type Script } from '../run-experiments.ts';
 import type { TestOrder } from '../test-order.ts';
+import { firstStartBreach } from './first-start.ts';
 import { remediesFor } from './promise-remedies.ts';
 import { promiseOfKind, verdictsOf } from './verdicts.ts';
 
@@ -40,12 +41,21 @@ export async function judgeStack(order: TestOrder, onChecklist: (checklist: Chec
     );
     ran.push(...outcomes.map(({ experiment }) => experiment));
   }
-  const checklist = checklistOf(ran);
+  const tested = checklistOf(ran);
+  const [answers, ...others] = tested.verdicts;
+  const isKept = answers!.state === 'kept' && others.every(({ state }) => state !== 'broken');
+  const first = isKept ? await firstStartBreach(baseline) : null;
+  const checklist: Checklist = first
+    ? { ...tested, verdicts: [{ ...answers!, state: 'broken', note: first.lead, breach: first }, ...others] }
+    : tested;
   return {
     checklist,
     async remediesFor(promise, onRemedies) {
       const { breach } = checklist.verdicts.find(({ id }) => id === promise)!;
-      return breach ? remediesFor(breach, { ...order, baseline, ran }, onRemedies) : { remedies: [], whyNone: '' };
+      // A change would be tried on the leftover data, where that fault does not show.
+      return breach && !first
+        ? remediesFor(breach, { ...order, baseline, ran }, onRemedies)
+        : { remedies: [], whyNone: '' };
     },
   };
 }

@@ -5,12 +5,14 @@ import type { Breach, Remedies, Remedy } from '../../../protocol/checklist.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import { lacksLog } from '../failures/data.ts';
-import { at, type Option, type Patient, stopFirst, together } from '../remedies/change.ts';
+import { hasFailed } from '../form-writes.ts';
+import { at, type Change, type Option, type Patient, stopFirst, together } from '../remedies/change.ts';
 import {
   changesFor,
   fixedHostname,
   noFailureRatio,
   oneAtATime,
+  restartCallers,
   rollBack,
   unpin,
   virtualIpForTraefik,
@@ -32,7 +34,7 @@ export async function remediesFor(
     const subject = [...baseline.subjects.values()].find((one) => one.service.name === name);
     const patient = subject?.live[0] && { ...subject, baseline, home: homesOf(baseline).get(subject.id) };
     return (patient ? alternativesFor(id, patient) : [])
-      .map((options): Treatment => ({ service: name, changes: options.filter((one) => one !== false) }))
+      .map((options): Treatment => ({ service: name, changes: withRestarts(options, patient!) }))
       .filter(({ changes }) => changes.length > 0);
   };
   const treatments = treatmentsOf(service);
@@ -48,18 +50,34 @@ export async function remediesFor(
     const others = fellows.flatMap(treatmentsOf);
     const cure = await findFix({ id, experiments: shows.map((one) => one.id) }, [treatment, ...others], context);
     if (!cure?.fix?.services.includes(service)) continue;
-    const { words, edits, label = t`Change the file`, commands = [], ...change } = treatment.changes[0]!;
+    const {
+      words,
+      edits,
+      label = t`Change the file`,
+      commands = [],
+      afterwards = [],
+      ...change
+    } = treatment.changes[0]!;
     const { price, changes } = cure.fix!;
     const [cost, time] = [change.summary ?? price[0] ?? '', duration(cure.recoverySeconds ?? 0)];
     const movesData =
       edits.some(({ path }) => path[0] === 'volumes') &&
       !edits.some((edit) => 'append' in edit && PIN.test(edit.append));
     const summary = movesData && cure.recoverySeconds ? t`back in ${time}; ${cost}` : cost;
-    remedies.push({ label, summary, words, price, changes, commands, files: cure.files });
+    remedies.push({ label, summary, words, price, changes, commands, afterwards, files: cure.files });
     onRemedies([...remedies]);
   }
   const setback = remedies.length === 0 && treatments[0]?.setback;
   return { remedies, whyNone: setback ? t`Tried, and not offered: ${setback}` : '' };
+}
+
+/** A change that brings a new, empty volume gets a second try, in which the programs that use it start again. */
+function withRestarts(options: readonly Option[], one: Patient): Change[] {
+  const restart = restartCallers(one);
+  const addsVolume = ({ edits }: Change): boolean => edits.some(({ path }) => path[0] === 'volumes');
+  return options
+    .flatMap((change) => [change, change && restart && addsVolume(change) && together(change, restart)])
+    .filter((change) => change !== false);
 }
 
 /** Returns the alternatives. The changes of each are tried in turn, until one passes. */
@@ -93,7 +111,8 @@ function alternativesFor(problem: ProblemId, one: Patient): Option[][] {
       ];
     case 'dead-route':
     case 'stale-address':
-      return [[...usual, checkOfPage(one)]];
+      // No health check mends a form.
+      return one.baseline.writes.some(hasFailed) ? [] : [[...usual, checkOfPage(one)]];
     case 'update-loses-requests':
       return [smoothUpdates(one)];
     case 'no-rollback':

@@ -5,11 +5,14 @@ import { duration, shortList } from '../../../diagnosis/words/wording.ts';
 import { type Breach, PROMISES, type PromiseId, type PromiseVerdict } from '../../../protocol/checklist.ts';
 import type { Experiment, ExperimentKind, Failure } from '../../../protocol/failure-test.ts';
 import type { Baseline } from '../baseline.ts';
+import { harmsData, lossBehind } from '../failures/data.ts';
+import { isAccepted } from '../form-writes.ts';
 import type { Plan } from '../plan.ts';
 import { coverageOf } from '../report.ts';
 import { isReached, routeText } from '../routes.ts';
 import { idOf } from '../run-experiments.ts';
 import type { Subject } from '../subjects.ts';
+import { checkExample } from './check-example.ts';
 
 interface Case {
   experiment: Experiment;
@@ -18,8 +21,6 @@ interface Case {
 
 export const promiseOfKind = (kind: ExperimentKind): PromiseId =>
   kind === 'start' ? 'answers' : kind === 'update' ? 'updates' : kind === 'broken-release' ? 'rollback' : 'survives';
-
-const harmsData = ({ is }: Failure): boolean => is === 'data-lost' || is === 'two-writers';
 
 /** The only judged service beside the stack is its registry. */
 const isOfRegistry = ({ service }: Failure, { source }: Baseline): boolean => !service.startsWith(`${source?.stack}_`);
@@ -59,22 +60,22 @@ export function verdictsOf(plans: readonly Plan[], ran: readonly Experiment[], b
       const note = t`${names} holds nothing yet. Store something through your application, for example in the Browser.`;
       return { id, state: 'untested', note, standIns: [], awaitsData: empty.map((one) => one.id) };
     }
+    const isReadOnly = id === 'answers' && !baseline.writes.some(isAccepted);
     const gap = whyUntested(id, plans, baseline);
     return gap
       ? { id, state: 'untested', note: gap, standIns: [] }
-      : { id, state: 'kept', note: scopeOf(id, ran, baseline), standIns };
+      : { id, state: 'kept', note: scopeOf(id, ran, baseline), standIns, ...(isReadOnly && { isReadOnly }) };
   });
 }
 
-/** Requests that fail after data is lost, such as a table or an image, are cured with that loss. */
-function rootOf({ experiment, failure }: Case): Case {
-  const isInCode = /\.[cm]?js$/.test(failure.place?.file ?? '');
-  const isEffect = !isInCode && (failure.is === 'requests-failing' || failure.problem === 'not-running');
-  return { experiment, failure: (isEffect && experiment.failures.find(harmsData)) || failure };
-}
+const rootOf = ({ experiment, failure }: Case): Case => ({
+  experiment,
+  failure: lossBehind(failure, experiment) ?? failure,
+});
 
 function breachOf(one: Case, promise: PromiseId, baseline: Baseline): Breach {
-  const { problem, service, cause, remedy: advice, place, symptom } = one.failure;
+  const { problem, service, cause, remedy, place, symptom } = one.failure;
+  const advice = sentences(remedy, checkExample(one.failure, baseline));
   const { id: experiment, kind, title } = one.experiment;
   const lead = leadOf(one, promise, baseline);
   const rest = lead ? symptom : kind === 'start' ? '' : t`Seen in the experiment "${title}".`;
@@ -111,7 +112,8 @@ function standInsOf(id: PromiseId, { services }: Baseline): string[] {
 }
 
 /** Returns the databases, if the user's own program has yet to store anything in any of them. */
-function emptyStores({ services, markers }: Baseline): Subject[] {
+function emptyStores({ services, markers, writes }: Baseline): Subject[] {
+  if (writes.some(({ isStored }) => isStored)) return [];
   const stores = services.filter(
     ({ id, store, live }) => store && !live[0]!.container.standIn && markers.some(({ serviceId }) => serviceId === id),
   );
@@ -140,6 +142,7 @@ function scopeOf(id: PromiseId, ran: readonly Experiment[], baseline: Baseline):
       const unreached = namesOf(services.filter((one) => !isReached(one.id, routes)));
       return sentences(
         t`Every service runs, and ${answers} answers.`,
+        baseline.writes.some(isAccepted) ? t`Its form can be submitted.` : t`Only reads were tried.`,
         unreached && t`No request reached ${unreached}.`,
       );
     }

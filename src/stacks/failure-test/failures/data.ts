@@ -8,7 +8,7 @@ import { t } from '@lingui/core/macro';
 import { goText } from '../../../cli/compose/value.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { isApartOnPurpose, isOneDatabase } from '../../../images/catalogue/separate-data.ts';
-import type { Failure } from '../../../protocol/failure-test.ts';
+import type { Experiment, Failure } from '../../../protocol/failure-test.ts';
 import type { Baseline } from '../baseline.ts';
 import { hostFolderOf, type LostMarker, volumeOptionsOf } from '../data-markers.ts';
 import { type Evidence, failure, findingAbout } from '../evidence.ts';
@@ -99,6 +99,15 @@ function isCertain(marker: LostMarker, baseline: Baseline): boolean {
 /** Ranks a loss: 2 for a server's own data folder, 1 for another certain loss, and 0 for a doubtful one. */
 const weightOf = (marker: LostMarker, baseline: Baseline): number =>
   marker.folder ? 2 : Number(isCertain(marker, baseline));
+
+export const harmsData = ({ is }: Failure): boolean => is === 'data-lost' || is === 'two-writers';
+
+/** Requests that fail after data is lost, such as a table or an image, are cured with that loss. Returns the loss. */
+export function lossBehind(failure: Failure, { failures }: Experiment): Failure | undefined {
+  const isInCode = /\.[cm]?js$/.test(failure.place?.file ?? '');
+  const isEffect = !isInCode && (failure.is === 'requests-failing' || failure.problem === 'not-running');
+  return isEffect ? failures.find(harmsData) : undefined;
+}
 
 /** Reports databases whose replicas each keep their own data, because callers expect one database. */
 export function splitDatabases(evidence: Evidence): Failure[] {

@@ -3,7 +3,7 @@ import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Evidence } from '../evidence.ts';
 import { looseFiles, lostData, splitDatabases, twoWriters, unloggedWrites } from './data.ts';
 import { oldClients } from './old-clients.ts';
-import { brokenRoute } from './requests.ts';
+import { brokenRoute, failedWrites } from './requests.ts';
 import { jointStops, outdatedMounts } from './store-settings.ts';
 import { failedDeployments, failedJobs, longOutages, shortages } from './tasks.ts';
 
@@ -23,7 +23,12 @@ export function failuresOf(evidence: Evidence): Failure[] {
           ...jointStops(evidence),
           ...oldClients(evidence),
           ...(evidence.baseline.isChecklist
-            ? [...looseFiles(evidence), ...unloggedWrites(evidence), ...failedDeployments(evidence)]
+            ? [
+                ...looseFiles(evidence),
+                ...unloggedWrites(evidence),
+                ...failedDeployments(evidence),
+                ...failedWrites(evidence),
+              ]
             : []),
         ]
       : []),

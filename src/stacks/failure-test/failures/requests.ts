@@ -7,9 +7,11 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { SECOND } from '../../../sandbox/copy/trial.ts';
 import { PATIENCE } from '../../../sandbox/observer/observer.ts';
 import { standingsOf } from '../../../sandbox/observer/standing.ts';
-import { type Evidence, explainFinding, failure } from '../evidence.ts';
+import { type Evidence, explainFinding, failure, findingAbout } from '../evidence.ts';
+import { hasFailed } from '../form-writes.ts';
 import { hasRulesOnlyOnContainers, isTraefik, type Route, routeText } from '../routes.ts';
 import type { Subject } from '../subjects.ts';
+import { lineInCode } from './exits.ts';
 import { callToItself } from './own-errors.ts';
 import { guessedLabels, guessedSettings, hasGuessedConfiguration } from './premises.ts';
 
@@ -49,7 +51,8 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
   const errorConnection = finding ? undefined : errorSource(route, snapshot);
   // Blames the unreached service, else the one whose call fails, else the one that answers 5xx, else the entry.
   const subject = subjects.get(route.misses ?? '') ?? caller ?? subjects.get(errorConnection?.to?.id ?? '') ?? entry;
-  const explanation = route.misses && route.status === 404 ? null : explainFinding(finding, evidence);
+  const login = finding ? undefined : findingAbout(subject.id, ['login-refused'], evidence);
+  const explanation = route.misses && route.status === 404 ? null : explainFinding(finding ?? login, evidence);
   const { name } = subject;
   const target = finding?.figures.target ?? '';
   const status = errorConnection?.lastStatus;
@@ -68,7 +71,9 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
     suspects.some((one) => hasGuessedConfiguration(one, baseline)) ||
     (route.misses && restsOn.some(({ option }) => option.includes('variable:')));
   const otherProblem = isInDoubt ? 'unconfirmed' : 'dead-route';
-  const callSetting = caller || errorConnection ? (selfCall?.setting ?? []) : ['ports'];
+  const variable = login?.code === 'login-refused' ? login.figures.mismatch.given.place : undefined;
+  const ownSetting = variable ? ['environment', variable] : (selfCall?.setting ?? []);
+  const callSetting = caller || errorConnection ? ownSetting : ['ports'];
   return failure(subject, evidence, {
     is: 'requests-failing',
     problem: hasStaleAddress ? 'stale-address' : otherProblem,
@@ -88,6 +93,29 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
         remedy: t`Move Traefik's labels to \`deploy.labels\`. In swarm mode, it does not read those of containers.`,
         setting: ['labels'],
       }),
+  });
+}
+
+export function failedWrites(evidence: Evidence): Failure[] {
+  const { baseline } = evidence;
+  return baseline.writes.filter(hasFailed).map(({ serviceId, path, body, status, log }) => {
+    const subject = baseline.subjects.get(serviceId)!;
+    const { name } = subject;
+    const handler = `.post(${path.replace(/\?.*/, '')},`;
+    const place = lineInCode(baseline, (line) => line.replace(/['"`\s]/g, '').includes(handler));
+    return failure(subject, evidence, {
+      is: 'requests-failing',
+      problem: 'dead-route',
+      symptom: t`${name} fails when its form is submitted.`,
+      cause: sentences(
+        status === null
+          ? t`After \`POST ${path}\` with \`${body}\`, ${name} does not answer.`
+          : t`After \`POST ${path}\` with \`${body}\`, ${name} answers with status ${status}.`,
+        log && t`Its log says: “${log}”`,
+      ),
+      setting: [],
+      ...(place && { place }),
+    });
   });
 }
 

@@ -11,7 +11,7 @@ export interface Change {
   edits: Edit[];
   /** They run before the files are deployed. */
   commands?: string[];
-  /** The commands that `words` asks for once the deployment has finished. */
+  /** The commands that `words` asks for after the deployment. The first waits for its update. */
   afterwards?: string[];
   /** The checklist's button, and the few words beside it. */
   label?: string;

@@ -1,5 +1,6 @@
 /** The changes to a stack file that may cure each problem, the best first. None repeats what the service has already. */
 import { t } from '@lingui/core/macro';
+import { shortList } from '../../../diagnosis/words/wording.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import type { Edit } from '../../edit/edit-stack.ts';
 import { hostFolderOf } from '../data-markers.ts';
@@ -185,7 +186,24 @@ function virtualIps({ id, service, baseline: { services, routes } }: Patient): O
       words: t`Give the called service a virtual IP, which outlives its tasks, with \`endpoint_mode: vip\`. After that update, restart the caller once: \`${restart}\`.`,
       price: [t`Its name no longer resolves to the addresses of its tasks.`],
       edits: called.map((other) => ({ path: at(other, 'deploy.endpoint_mode'), set: 'vip' })),
-      afterwards: [restart],
+      afterwards: ['sleep 120', restart],
+    }
+  );
+}
+
+/** Many programs create their tables only at their start. */
+export function restartCallers({ id, name, store, baseline: { services, routes } }: Patient): Option {
+  const callers = services.filter(
+    (other) => other.isOwnCode && routes.some(({ reaches }) => reaches.has(id) && reaches.has(other.id)),
+  );
+  const names = shortList(callers.map((caller) => caller.name));
+  return (
+    store !== null &&
+    callers.length > 0 && {
+      words: t`Once ${name} runs on the new volume, restart ${names}, which sets up its data only at its start.`,
+      price: [t`Requests fail until ${names} has been restarted.`],
+      edits: [],
+      afterwards: ['sleep 30', ...callers.map(({ service }) => `docker service update --force ${service.name}`)],
     }
   );
 }

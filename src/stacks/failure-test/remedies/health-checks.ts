@@ -20,7 +20,7 @@ function canTryCheck(one: Patient): boolean {
 }
 
 /** Returns the port on which the test's requests reach the service. */
-function portOf({ id, service, baseline }: Patient): number | undefined {
+export function portOf({ id, service, baseline }: Omit<Patient, 'home'>): number | undefined {
   return baseline.routes.flatMap(
     ({ port, dialled }) => dialled.get(id) ?? service.ports.find(({ published }) => published === port)?.target ?? [],
   )[0];

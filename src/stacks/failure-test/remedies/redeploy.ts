@@ -12,7 +12,6 @@ import type { Change } from './change.ts';
 
 const COLUMNS = 1000;
 const LIMIT_SECONDS = 300;
-const WAIT_FOR_UPDATE = 'sleep 120';
 
 /** Throws `CallError` if a command of the changes fails, or if Docker refuses the files. */
 export async function redeploy(
@@ -28,7 +27,7 @@ export async function redeploy(
   const ownShell = runner.createShell(host, shell)!;
   const first = changes.flatMap(({ commands = [] }) => commands);
   const later = changes.flatMap(({ afterwards = [] }) => afterwards);
-  for (const line of [...first, command, ...(later.length > 0 ? [WAIT_FOR_UPDATE, ...later] : [])]) {
+  for (const line of [...first, command, ...later]) {
     const { exit, screen } = await runner.run(host, line, COLUMNS, LIMIT_SECONDS, { ownShell });
     if (exit !== 0) throw new CallError(screen.findLast((one) => !PROGRESS_LINE.test(one)) ?? '');
   }

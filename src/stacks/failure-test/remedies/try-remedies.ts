@@ -13,6 +13,7 @@ import { editStack } from '../../edit/edit-stack.ts';
 import { hunksOf } from '../../edit/hunks.ts';
 import { type Baseline, prepareBaseline } from '../baseline.ts';
 import { plansFor } from '../experiments/table.ts';
+import { lossBehind } from '../failures/data.ts';
 import type { Plan } from '../plan.ts';
 import { titleOf } from '../problems.ts';
 import { coverageOf } from '../report.ts';
@@ -140,7 +141,9 @@ export async function findFix(
     }
     const blamed = active.filter(({ service }) => objections.has(service));
     for (const treatment of blamed.length > 0 ? blamed : active) {
-      const { words } = treatment.changes.shift()!;
+      const { words, afterwards } = treatment.changes.shift()!;
+      // A second try with more commands has come further than the first.
+      if (afterwards?.length) delete treatment.setback;
       treatment.setback ??= sentences(words, objections.get(treatment.service) ?? [...objections.values()][0]);
     }
   }
@@ -179,6 +182,12 @@ async function retest(
       );
     throw error;
   }
+}
+
+/** The lines of a stack file have moved with the change, so only a line of code is named. */
+function obstacleOf({ cause, remedy, place }: Failure): string {
+  const line = place && /\.[cm]?js$/.test(place.file) && `${place.file}:${place.line}`;
+  return sentences(cause, line && t`Fix that first, at ${line}.`, line && remedy);
 }
 
 /**
@@ -223,13 +232,25 @@ async function judgeChange(
     for (const { kind, recoverySeconds } of outcomes.map(({ experiment }) => experiment))
       if (kind === 'node' || kind === 'leader')
         result.recoverySeconds = Math.max(result.recoverySeconds ?? 0, recoverySeconds ?? 0);
-    for (const failure of outcomes.flatMap(({ experiment }) => experiment.failures)) {
+    // Whether a loss of data also fails requests is a matter of chance, so only the loss is compared.
+    const failures = outcomes.flatMap(({ experiment }) =>
+      experiment.failures.filter(
+        (one) => one.problem === problem.id || experiment.kind === 'start' || !lossBehind(one, experiment),
+      ),
+    );
+    for (const failure of failures) {
       const [title, name] = [titleOf(failure.problem), changedBaseline.places.nameOf(failure.service)];
       if (failure.problem === problem.id && isTreated(failure.service))
         result.objections.set(failure.service, t`The problem stays.`);
       else if (!isNew(failure) && !mayBeWorse(failure)) continue;
       else if (SEVERITIES[failure.problem] === 'error')
-        result.objections.set(failure.service, t`With that, ${name} has another error: ${title}.`);
+        result.objections.set(
+          failure.service,
+          sentences(
+            t`With that, ${name} has another error: ${title}.`,
+            changedBaseline.isChecklist && obstacleOf(failure),
+          ),
+        );
       // A change that pins says so itself.
       else if (failure.problem !== 'pinned') result.risks.push(t`${name} has a new risk: ${title}.`);
     }

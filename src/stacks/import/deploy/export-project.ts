@@ -15,8 +15,15 @@ import { loginCommand, loginsFor } from './plan-project.ts';
 const SERVER = 'NFS_SERVER';
 const SERVER_DEFAULT = new RegExp(`\\$\\{${SERVER}:-[^}]*\\}`, 'g');
 
-/** `simulated` has the names and addresses of the hosts and file servers that exist only here. */
-export function exportProject(folder: Folder, simulated: readonly string[]): ProjectExport {
+/**
+ * `simulated` has the names and addresses of the hosts and file servers that exist only here, and `standIns` the
+ * swarm's services whose real programs do not run.
+ */
+export function exportProject(
+  folder: Folder,
+  simulated: readonly string[],
+  standIns: readonly string[],
+): ProjectExport {
   const given = Object.fromEntries(folder.files);
   const found = stackIn(folder);
   if (!found) return { name: nameFor(folder, 'stack.yml'), files: given, steps: [] };
@@ -27,6 +34,7 @@ export function exportProject(folder: Folder, simulated: readonly string[]): Pro
   const files = { ...given, ...(edits.length > 0 && editStack(given, stackFiles, edits)) };
   for (const file of stackFiles) files[file] = withNodeLabels(files[file]!, simulated);
   const steps = [
+    ...standInSteps([...(stack?.services.keys() ?? [])].filter((service) => standIns.includes(`${name}_${service}`))),
     {
       text: t`Make a swarm, unless you have one. Run this on the first host, with its address for ADDRESS. It prints a \`docker swarm join\` command to run on each other host. Between the hosts, open the ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp.`,
       commands: ['docker swarm init --advertise-addr ADDRESS'],
@@ -77,6 +85,12 @@ const withNodeLabels = (text: string, simulated: readonly string[]): string =>
   text.replace(/\bnode\.hostname( *[=!]= *)([\w.-]+)/gi, (constraint, operator: string, node: string) =>
     simulated.includes(node.toLowerCase()) ? `node.labels.${node.toLowerCase()}${operator}true` : constraint,
   );
+
+function standInSteps(services: readonly string[]): ExportStep[] {
+  const names = services.join(', ');
+  const text = t`Only a stand-in ran for ${names}. The real program has not been tried with these settings, so read its log after the first deployment.`;
+  return names ? [{ text }] : [];
+}
 
 function labelSteps(stack: StackFile | null): ExportStep[] {
   const labels = [...(stack?.services.values() ?? [])]

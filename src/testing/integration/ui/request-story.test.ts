@@ -5,9 +5,11 @@ import { describe, expect, test } from 'vitest';
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import { recentFailure } from '../../../protocol/request-history.ts';
 import { lengthMs, stopOf } from '../../../protocol/request-story.ts';
+import { captionOf } from '../../../ui/features/caption/caption-text.ts';
 import { followedAt, followedIn } from '../../../ui/state/followed.ts';
 import { stepCaption } from '../../../ui/views/shared/request/step-caption.ts';
 import { typedCaption } from '../../../ui/views/shared/request/typed-caption.ts';
+import { READER } from '../../fixtures/ui/caption-reader.ts';
 import { example, follow, stepSnapshots } from '../../fixtures/worker/following.ts';
 
 const plain = ({ lead, rest }) => `${lead} ${rest}`.replaceAll('\u00a0', ' ').trim();
@@ -202,6 +204,16 @@ test.each(['curl node3:82', 'curl web'])('after %s, a finding offers the request
   const viewer = await example('first-swarm');
   await viewer.run(command);
   expect(shareOf(viewer)).toBe('finding typed');
+});
+
+test('kept promises take the caption from the answer before them, but not from a later one', async () => {
+  const viewer = await example('first-swarm');
+  await viewer.run('curl -s node1');
+  const { snapshot } = viewer;
+  const topicAt = (at) =>
+    captionOf(snapshot, { ...READER, isGoal: true, report: { headline: 'Kept.', lead: '', at, isSuccess: true } })
+      .topic;
+  expect([snapshot.now, 0].map(topicAt)).toEqual(['report', 'request']);
 });
 
 test('a loop gets its spread, and never takes the caption from an election', async () => {

@@ -32,7 +32,7 @@ export interface CaptionContext extends IdleCaptionOptions {
   /** The request that the user is following hop by hop. */
   followed: Followed | null;
   /** The result of the failure test, from its panel or the checklist. */
-  report: Pick<FailureReport, 'headline' | 'lead' | 'at'> | null;
+  report: (Pick<FailureReport, 'headline' | 'lead' | 'at'> & { isSuccess?: true }) | null;
   /** The report is a standing goal, which returns to the caption. */
   isGoal?: boolean;
   stepBeganAt: CaptionInput['stepBeganAt'];
@@ -50,8 +50,11 @@ export function captionOf(snapshot: Snapshot, context: CaptionContext): Caption 
   const { followed, report, stepBeganAt, isProjected, invites } = context;
   // A teacher who lectures freely has moved on, while a learner or a talk's speaker may still need the recap.
   const dropsRecap = isProjected && invites && isRecapOld(snapshot);
+  // The request that has completed the promises must not hide that they are kept.
+  const { typedRequest: request, ...rest } = snapshot;
+  const dropsAnswer = report?.isSuccess && request?.run.failed === 0 && request.endedAt <= report.at;
   const choice = chooseCaption({
-    ...snapshot,
+    ...(dropsAnswer ? rest : snapshot),
     ...(dropsRecap && { story: null }),
     isFollowing: followed !== null,
     reportAt: report && context.isGoal ? goalTime(report.at, snapshot) : report?.at,

@@ -17,14 +17,14 @@ import { WithCode } from '../../components/with-code.tsx';
 import { shownVerdict, useChecklist, useEditedFile } from '../../state/checklist.ts';
 import { markLines, nameIn, openWorkspace, useWorkspace } from '../../state/workspace.ts';
 import { ScrollCue } from '../../views/shared/scroll-cue.tsx';
-import { isSettled } from './checklist-words.ts';
+import { isReadyForHosts } from './checklist-words.ts';
 import { withCloseContext } from './close-context.ts';
 import { Diff } from './remedies.tsx';
 
 export default function ChecklistPanel(): ReactNode {
   const verdict = useChecklist(shownVerdict);
   const isEdited = useEditedFile() !== undefined;
-  const isDone = useChecklist(({ checklist }) => checklist !== null && isSettled(checklist)) && !isEdited;
+  const isDone = useChecklist(isReadyForHosts) && !isEdited;
   const error = useChecklist((state) => state.error);
   if (!verdict?.breach && !isDone && !error) return null;
   return (
@@ -48,6 +48,7 @@ function BrokenPromise({ promise, breach }: { promise: PromiseId; breach: Breach
   const file = useWorkspace((state) =>
     place && state.host === host ? nameIn(state.folder, homePath(place.file)) : null,
   );
+  const isOpen = useWorkspace((state) => file !== null && state.file === file);
   const line = place?.line ?? 0;
   useEffect(() => {
     if (!isRunning) void findRemedies(promise);
@@ -72,7 +73,7 @@ function BrokenPromise({ promise, breach }: { promise: PromiseId; breach: Breach
             onClick={() => void withChecklistError(() => openWorkspace({ host, file: homePath(place.file), line }))}
             className="-mr-1.5"
           >
-            {t`Line ${line}`}
+            {isOpen ? t`Line ${line}` : `${place.file.replace(/.*\//, '')}:${line}`}
           </Button>
         )}
       </div>
@@ -109,7 +110,7 @@ function BrokenPromise({ promise, breach }: { promise: PromiseId; breach: Breach
 }
 
 function RemedyDetails({ remedy }: { remedy: Remedy }): JSX.Element {
-  const { words, price, changes, commands } = remedy;
+  const { words, price, changes, commands, afterwards } = remedy;
   const isDeploying = useDeployment((state) => state.isRunning);
   return (
     <>
@@ -118,6 +119,7 @@ function RemedyDetails({ remedy }: { remedy: Remedy }): JSX.Element {
         {changes.map(({ file, diff }) => (
           <Diff key={file} file={file} diff={withCloseContext(diff)} />
         ))}
+        {afterwards.length > 0 && <Commands lines={afterwards} />}
         <p>
           <WithCode text={words} />
         </p>

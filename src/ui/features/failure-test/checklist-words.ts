@@ -27,8 +27,12 @@ export function standInCaveat(verdicts: readonly PromiseVerdict[]): string {
   return names && t`This rests on a stand-in for ${names}: the real program did not run.`;
 }
 
-export const isSettled = ({ verdicts }: Checklist): boolean =>
+const isSettled = ({ verdicts }: Checklist): boolean =>
   verdicts.every(({ state, awaitsData }) => state === 'kept' || (state === 'untested' && !awaitsData));
+
+/** The last test, on empty volumes, runs after all five verdicts are in. */
+export const isReadyForHosts = ({ checklist, isRunning }: ChecklistState): boolean =>
+  !isRunning && checklist !== null && isSettled(checklist) && checklist.verdicts[0]!.state === 'kept';
 
 /** Returns null while there is nothing to say yet. */
 export function announcementOf(state: ChecklistState, edited?: string): Omit<Announcement, 'at'> | null {
@@ -44,7 +48,7 @@ export function announcementOf(state: ChecklistState, edited?: string): Omit<Ann
   const awaiting = state.isRunning ? undefined : state.checklist?.verdicts.find(({ awaitsData }) => awaitsData);
   if (awaiting)
     return { headline: t`One promise is still open: does it keep its data?`, lead: awaiting.note, experiment: null };
-  if (!state.checklist || !isSettled(state.checklist)) return null;
+  if (state.isRunning || !state.checklist || !isSettled(state.checklist)) return null;
   if (edited)
     return {
       headline: t`You have edited ${edited}.`,
@@ -55,12 +59,14 @@ export function announcementOf(state: ChecklistState, edited?: string): Omit<Ann
   const untested = verdicts.filter((one) => one.state === 'untested');
   const kept = verdicts.length - untested.length;
   const names = untested.map(({ id }) => promiseName(id)).join(', ');
-  const caveats = `${names && t`Nothing to test: ${names}.`} ${standInCaveat(verdicts)}`.trim();
+  const reads = verdicts.some(({ isReadOnly }) => isReadOnly) && t`Only reads were tried.`;
+  const caveats = [reads, names && t`Nothing to test: ${names}.`, standInCaveat(verdicts)].filter(Boolean).join(' ');
   return {
     headline: names
       ? t`${stack} keeps ${kept} of five promises, and breaks none.`
       : t`${stack} keeps all five promises.`,
     lead: caveats || t`Kill a node to see it, or take the project to real hosts.`,
     experiment: null,
+    isSuccess: true,
   };
 }
