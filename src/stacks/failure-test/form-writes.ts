@@ -2,7 +2,6 @@
 import type { CallResult } from '../../protocol/network-call.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
 import { standingsOf } from '../../sandbox/observer/standing.ts';
-import { loggedError } from './failures/own-errors.ts';
 import { type Form, firstForm } from './page-form.ts';
 import { type Route, send, works } from './routes.ts';
 import type { Subject } from './subjects.ts';
@@ -12,8 +11,8 @@ export interface Write extends Form {
   serviceId: string;
   /** That of the answer, or of the page afterwards if that fails. Null: there was no answer. */
   status: number | null;
-  /** The error that the program has logged for a failure. */
-  log?: string | undefined;
+  /** Copies the cluster as a failure has left it, with the program's log. */
+  aftermath: (() => Trial) | null;
   /** A database of the stack holds data afterwards. */
   isStored: boolean;
 }
@@ -44,7 +43,7 @@ export async function submitForms(
       ...form,
       serviceId,
       status: isFailure ? after : answer,
-      log: isFailure ? loggedError(trial, serviceId) : undefined,
+      aftermath: isFailure ? trial.freeze() : null,
       isStored: services.some(({ id }) => standings.get(id)?.live.some(({ container }) => container.holds?.count)),
     });
   }

@@ -12,7 +12,7 @@ import { hasFailed } from '../form-writes.ts';
 import { hasRulesOnlyOnContainers, isTraefik, type Route, routeText } from '../routes.ts';
 import type { Subject } from '../subjects.ts';
 import { lineInCode } from './exits.ts';
-import { callToItself } from './own-errors.ts';
+import { callToItself, loggedError } from './own-errors.ts';
 import { guessedLabels, guessedSettings, hasGuessedConfiguration } from './premises.ts';
 
 /**
@@ -98,7 +98,8 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
 
 export function failedWrites(evidence: Evidence): Failure[] {
   const { baseline } = evidence;
-  return baseline.writes.filter(hasFailed).map(({ serviceId, path, body, status, log }) => {
+  return baseline.writes.filter(hasFailed).map(({ serviceId, path, body, status, aftermath }) => {
+    const log = aftermath && loggedError(aftermath(), serviceId);
     const subject = baseline.subjects.get(serviceId)!;
     const { name } = subject;
     const handler = `.post(${path.replace(/\?.*/, '')},`;
