@@ -131,7 +131,9 @@ test('a file of nano, a What if and a question survive a reload, and the lesson 
   await expect(keep.chapters).toHaveText([/Storing motd/, /node5 loses power/, /What if .* when node5 lost power\?/]);
   await expect(keep.chapter).toContainText('placeholder1');
   await keep.screen.getByText(/^Files and other values: 0 of/).click();
-  for (const name of [/^File .*motd/, /^Config motd/]) await keep.screen.getByRole('checkbox', { name }).check();
+  const values = keep.screen.getByRole('listitem').filter({ hasText: 'hello [class]' }).getByRole('checkbox');
+  await values.first().waitFor();
+  for (const value of await values.all()) await value.check();
   await expect(keep.chapter).toContainText('hello [class]', { timeout: 60_000 });
   await keep.show('node5 loses power');
   await button(keep.chapter, 'Ask for a prediction').click();
