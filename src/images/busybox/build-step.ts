@@ -9,6 +9,7 @@
 import type { Image } from '../../engine/runtime/container.ts';
 import type { StepOutcome } from '../../engine/runtime/image-library.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
+import { aptFailure } from '../catalogue/apt-failures.ts';
 import { BuildKnowledge } from '../catalogue/build-knowledge.ts';
 import { refusalOf } from '../catalogue/find-program.ts';
 import { baseName } from '../catalogue/image-tools.ts';
@@ -51,7 +52,7 @@ interface Effects {
   wasGuess: boolean;
   /** Its result can steer the script, so its failure need not end the step. */
   steers: boolean;
-  /** The simulated npm has carried it out. */
+  /** The simulated npm has carried it out, or apt has refused it. */
   isNpm: boolean;
 }
 
@@ -82,6 +83,8 @@ class BuildStep {
   private readonly assumed = new Set<string>();
   /** What a real build may do differently, besides the commands that are `assumed`. */
   private readonly notes = new Set<string>();
+  /** The commands so far, including the current one. */
+  private readonly started: string[] = [];
   private effects = noEffects();
   private status: number | null = null;
   /** True once a guess may have steered the script. */
@@ -190,7 +193,10 @@ class BuildStep {
         start: ({ words, env, isBackground }) => {
           this.effects.isSkipped = true;
           if (outer.earlier.includes('standInCode')) return 'skipped';
+          const apt =
+            outer.image && !this.hasMounts && aptFailure(outer.image, words, argv.join(' '), this.started.slice(0, -1));
           const error =
+            (apt ? apt.text : null) ??
             npmFailure(outer, words, (path) => knowledge.knowsProjectFile(outer.files.realPath(path)), commands) ??
             installPackages({ files: outer.files, config: { env, mounts: [] } }, words, (names) =>
               this.notes.add(`not simulated, and assumed to exist: the packages ${names.join(', ')}.`),
@@ -201,7 +207,7 @@ class BuildStep {
           this.effects.isNpm = fails || (error === null && hasPackages);
           if (fails) {
             this.output.push({ stream: 'stderr', text: error });
-            this.status = exitCodeOf(error);
+            this.status = apt ? apt.code : exitCodeOf(error);
           } else if (!isBackground) this.runCode(derived(outer, { config: { ...outer.config, env } }), words);
           return 'skipped';
         },
@@ -235,6 +241,7 @@ class BuildStep {
     const { context, state, effects } = this;
     const [path = '', file = ''] = words;
     effects.words = words;
+    this.started.push(words.join(' '));
     effects.isGuess ||= INQUIRES.test([baseName(path), ...words.slice(1)].join(' '));
     if (path === 'pwd') context.files.stat('.');
     effects.wasGuess = effects.isGuess;

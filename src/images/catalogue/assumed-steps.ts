@@ -14,7 +14,7 @@ const PLAIN_PACKAGES = /^(apk|apt|apt-get)( (add|install|-\S+|bash|ca-certificat
 const PROJECT_SCRIPT = /^(npm (run|test)|yarn (run|build|test)|tsc|COPY .*--from=.* \.\S*$)/;
 const COPIES_PACKAGES = /^COPY( --\S+)+( \S*(node_modules\/?|\.json))+ \S+$/;
 
-function assumedCommands({ history = [] }: Image): string[] {
+export function assumedCommands({ history = [] }: Image): string[] {
   return history
     .filter(({ createdBy, isExact, hasRunCode }) => !isExact && !hasRunCode && !createdBy.startsWith('ADD rootfs'))
     .flatMap(({ createdBy }) => {
