@@ -36,6 +36,8 @@ export interface WiredCall extends Pick<InferredCall, 'to' | 'host' | 'port' | '
   readonly evidence: readonly string[];
   /** Only the previous spec names it, which some tasks may still run. */
   readonly isPrevious: boolean;
+  /** It leads to a SQL server that can judge a login. */
+  readonly logsIn?: true;
 }
 
 export interface ServiceWiring {

@@ -17,6 +17,7 @@ import { definedBehaviour, type Server, serverOf, stackOf, usualPort } from './s
 
 /** DNS, syslog, Jaeger's agent, StatsD and GELF. Nobody waits for an answer. */
 const UDP_PORTS = new Set([53, 514, 6831, 6832, 8125, 12_201]);
+const SQL_PORTS = new Set([3306, 5432]);
 
 export function inferWiring(services: readonly ServiceFacts[], before: Wiring): Wiring {
   const swarm = new Swarm(services);
@@ -126,7 +127,27 @@ class Swarm {
     const { name } = target.service.spec.annotations;
     const isOff = from.service.spec.annotations.labels[switchLabel(name)] === 'off';
     const path = this.pathFor(target, mention, port);
-    return { to: target.service.id, host, port, path, source, evidence, isOff, isPrevious: false };
+    const logsIn = !from.isEarlier && this.knowsAccounts(target, port);
+    return {
+      to: target.service.id,
+      host,
+      port,
+      path,
+      source,
+      evidence,
+      isOff,
+      isPrevious: false,
+      ...(logsIn && { logsIn }),
+    };
+  }
+
+  /** An import may have made up a server's secrets and init files, and some of its variables. */
+  private knowsAccounts(target: ServiceFacts, port: number): boolean {
+    const { isStandIn, relays } = this.serverOf(target);
+    const { env, mounts, configs } = containerOf(target);
+    const hasFiles = configs.length > 0 || mounts.some((mount) => mount.target.includes('initdb'));
+    const mayBeMadeUp = hasFiles || env.some((entry) => /_FILE=|placeholder/.test(entry));
+    return SQL_PORTS.has(port) && !isStandIn && !relays && !mayBeMadeUp;
   }
 
   /** Returns null if the target is not one to wait for. */

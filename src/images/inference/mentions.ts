@@ -164,6 +164,22 @@ function mentionsIn({ key, value, is, name, text }: Setting, all: readonly Setti
   });
 }
 
+/** A value that the program may still replace or decode, or that an import has made up. */
+const NOT_LITERAL = /^$|[\s$%]|\{\{|^\/|placeholder/;
+
+/** Returns the login that goes with the variable that names a host: that in its URL, or in the variables of its prefix. */
+export function loginBeside(name: string, env: readonly string[]): { user: string; password: string } | null {
+  const settings = env.map(variableSetting);
+  const own = settings.findLast((one) => one.name === name);
+  if (!own) return null;
+  const prefix = HOST_SETTING.exec(own.key)?.[1];
+  const beside = (...keys: string[]): string =>
+    (prefix && settings.findLast(({ key }) => keys.some((one) => key === prefix + one))?.value) ?? '';
+  const [, user = beside('USER', 'USERNAME'), password = beside('PASSWORD', 'PASS', 'PASSWD', 'PWD')] =
+    /:\/\/([^:/@]+):([^/@]+)@[^@]*$/.exec(own.value) ?? [];
+  return NOT_LITERAL.test(user) || NOT_LITERAL.test(password) || beside('PASSWORD_FILE') ? null : { user, password };
+}
+
 /** A file with more characters is taken for data, and is not searched. */
 const LONGEST_CONFIGURATION = 100_000;
 

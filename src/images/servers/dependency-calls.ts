@@ -13,6 +13,8 @@ export const HEALTH_PATH = /^\/(health|healthz|healthcheck|ready|readyz|livez|pi
 interface CallOptions {
   headers?: Readonly<Record<string, string>>;
   timeout?: Micros;
+  /** The message to a server that does not speak HTTP. */
+  text?: string | undefined;
   /** See `AppRequest`. */
   connectOnly?: boolean;
   isCheck?: boolean | undefined;
@@ -23,9 +25,9 @@ export function callDependency(
   { sockets }: ProgramContext,
   token: string,
   { host, port, path }: Dependency,
-  { headers = {}, timeout = TIMEOUT, connectOnly, isCheck }: CallOptions,
+  { headers = {}, timeout = TIMEOUT, text = '', connectOnly, isCheck }: CallOptions,
 ): number {
-  const request = path === null ? textRequest('') : httpGet(port === 80 ? host : `${host}:${port}`, path, headers);
+  const request = path === null ? textRequest(text) : httpGet(port === 80 ? host : `${host}:${port}`, path, headers);
   const sent = { ...request, ...(connectOnly && { connectOnly: 'guessed' as const }), ...(isCheck && { isCheck }) };
   return sockets.connect(token, { host, port, protocol: 'tcp' }, sent, { timeout });
 }

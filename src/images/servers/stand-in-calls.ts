@@ -10,14 +10,17 @@ import { milliseconds } from '../../engine/kernel/time.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import type { FlowResult, IncomingRequest } from '../../engine/runtime/sockets.ts';
 import type { WiredCall, Wiring } from '../../engine/runtime/wiring.ts';
+import { loginLine } from '../../lib/clients/psql.ts';
+import { loginBeside } from '../inference/mentions.ts';
 import { callDependency, callersOf, failureOf, identityOf } from './dependency-calls.ts';
+import { jsonObject } from './http-server.ts';
 
 /** The service that a request is meant for, and the roots of its trees. A proxy may lead it to a further root. */
 const ROUTE = 'Swarmscope-Route';
 /** Each level waits less than the one above it, so that the call which hangs is the one that is blamed. */
 const TIMEOUT = { first: milliseconds(3000), step: milliseconds(125), least: milliseconds(1100) };
 
-type Call = Dependency & Pick<WiredCall, 'to'>;
+type Call = Dependency & Pick<WiredCall, 'to' | 'logsIn'> & Partial<Pick<WiredCall, 'source'>>;
 
 export function serviceIdOf(context: ProgramContext): string {
   return context.config.labels['com.docker.swarm.service.id'] ?? identityOf(context);
@@ -38,17 +41,25 @@ export function startCalls(context: ProgramContext, incoming: IncomingRequest, p
   const parents = parentsOf(wiring, roots);
   const timeout = Math.max(TIMEOUT.first - callers.length * TIMEOUT.step, TIMEOUT.least);
   const Via = [...callers, identityOf(context)].join(', ');
-  return calls.map(({ to, host, port, path }, index) => {
+  return calls.map(({ to, host, port, path, source, logsIn }, index) => {
     const isRequest = path !== null && (parents.get(to) ?? self) === self;
     const dependency = { host, port, path: isRequest ? path : null };
     const headers = { Via, [ROUTE]: [to, ...roots].join(' ') };
-    callDependency(context, prefix + index, dependency, { headers, timeout, connectOnly: !isRequest });
+    // Simplified: it names no database, because many programs create their own.
+    const login = logsIn && source?.is === 'environment' ? loginBeside(source.name, context.config.env) : null;
+    const text = login ? loginLine(login.user, login.password, '') : undefined;
+    callDependency(context, prefix + index, dependency, { headers, timeout, text, connectOnly: !isRequest && !login });
     return dependency;
   });
 }
 
-/** Any answer but a gateway's error shows that the server is up: the request was only a guess. */
+/** SQL's code for a wrong user or password. */
+const LOGIN_REFUSED = '28P01';
+
+/** Any answer but a gateway's error or a refused login shows that the server is up: the request was only a guess. */
 export function guessedFailureOf(result: FlowResult): string | null {
+  const answer = result.ok && result.response.body.includes(LOGIN_REFUSED) ? jsonObject(result.response.body) : null;
+  if (answer?.code === LOGIN_REFUSED) return String(answer.message);
   return result.ok && result.response.status !== 502 && result.response.status !== 504 ? null : failureOf(result);
 }
 
