@@ -5,6 +5,8 @@
  */
 import { behaviourOf, MARKER_PREFIX } from '../../docker/behaviour/labels.ts';
 import type { ContainerInspect, MountPoint } from '../../docker/engine-api.ts';
+import { familiarRepository, parseImageReference } from '../../docker/image-reference.ts';
+import { metadataOf } from '../../images/catalogue/metadata.ts';
 import type { ArchiveEntry } from '../../lib/archive.ts';
 import { isWithin } from '../../protocol/host-files.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
@@ -28,6 +30,8 @@ export interface Marker {
   isShared: boolean;
   /** The data folder of a known server, if that is in it. */
   folder?: string;
+  /** It is in or at a folder that a well-known image declares for its data. */
+  isImageVolume?: true;
   /** It holds a known server's transaction log, and not its other data. */
   isLog?: true;
   /** Only this container sees it, because the real image has a volume there that the simulated one lacks. */
@@ -110,17 +114,26 @@ function markersOf(trial: Trial, task: LiveTask, isGiven: (path: string) => bool
         /data|db|mnesia/.test(one.Destination.slice(folder.length)),
     );
   const common = { serviceId: task.task.serviceId!, place: placeOf(task), node };
+  const imageFolders = store ? [] : dataFoldersOf(details);
+  const isInImageFolder = (path: string): boolean => imageFolders.some((one) => isWithin(path, one));
+  const ownMounts = mounts.filter(({ Name }) => !volumes.find(({ name }) => name === Name)?.anonymous);
+  // The stack's author wants to keep data, but has mounted nothing where the image writes it.
+  const missesFolder =
+    ownMounts.some(({ Type, RW, Destination }) => Type === 'volume' && RW && !isAside(Destination)) &&
+    !ownMounts.some(({ Destination }) => isInImageFolder(Destination));
   const candidates = mounts.flatMap((mount): Marker | [] => {
     const { Type, Name, Source, Destination: target, RW } = mount;
     const volume = volumes.find(({ name }) => name === Name);
     const isDataMount = mount === dataMount;
     const isLog = mount === logMount && !isDataMount;
+    const isImageVolume = isInImageFolder(target);
+    const isMissed = isImageVolume && missesFolder;
     const isData = isDataMount || isLog || LASTING.test(target);
     // Skips what cannot hold lasting data: read-only and in-memory mounts, system paths and the stack's own files,
     // anonymous volumes without such data, and folders whose names suggest logs, caches or settings.
     if (!RW || (Type !== 'bind' && (!volume || volume.mounts === 'tmpfs'))) return [];
     if (!volume && !isData && (SYSTEM_PATH.test(Source) || isGiven(Source))) return [];
-    if (volume?.anonymous && (store ? !((isDataMount || isLog) && mustLast) : volume.empty)) return [];
+    if (volume?.anonymous && (store ? !((isDataMount || isLog) && mustLast) : volume.empty && !isMissed)) return [];
     if (!isData && (DISPOSABLE.test(target) || (!volume && SETTINGS.test(target)))) return [];
     return {
       ...common,
@@ -131,6 +144,7 @@ function markersOf(trial: Trial, task: LiveTask, isGiven: (path: string) => bool
       isShared: volume ? volume.shared === true : sharedPaths.some((path) => isWithin(Source, path)),
       ...(isDataMount && { folder: folder! }),
       ...(isLog && { isLog }),
+      ...(isImageVolume && { isImageVolume }),
     };
   });
   // Adds markers for the store's data folder and transaction log if they live only in the container.
@@ -148,8 +162,23 @@ function markersOf(trial: Trial, task: LiveTask, isGiven: (path: string) => bool
   // image declares such volumes, and the stack's author has not asked to keep them.
   return candidates.filter(
     (one) =>
-      declared.length === 0 || one.folder || one.isLog || declared.some(({ target }) => isWithin(one.target, target)),
+      declared.length === 0 ||
+      one.folder ||
+      one.isLog ||
+      (one.isImageVolume && missesFolder) ||
+      declared.some(({ target }) => isWithin(one.target, target)),
   );
+}
+
+/** Returns true for a folder whose name says that it is not meant for the program's own data. */
+const isAside = (path: string): boolean =>
+  DISPOSABLE.test(path) || SETTINGS.test(path) || /auth|backup|cert/.test(path);
+
+/** Returns the volumes that a well-known image declares, except those for logs and settings. */
+function dataFoldersOf({ Config }: ContainerInspect): readonly string[] {
+  const reference = parseImageReference(Config.Image);
+  const metadata = reference && metadataOf(familiarRepository(reference), reference.tag ?? '');
+  return metadata?.volumes.filter((path) => !isAside(path)) ?? [];
 }
 
 /** Returns the driver's options for the volume that holds a marker. */
