@@ -2,8 +2,10 @@
 
 import type { Container } from '../engine/runtime/container.ts';
 import { saysAbsent } from '../lib/says-absent.ts';
+import { wrongPortNote } from '../protocol/check-mismatch.ts';
 import type { EarlierRules } from '../protocol/earlier-rules.ts';
 import { runsStandIn } from './launch.ts';
+import { portsCalledByCheck } from './servers/own-ports.ts';
 
 /** A command, a query or an array was skipped, so the rest of the check lacks the output that it looks for. */
 const SKIPPED = /^swarmscope: (the (SQL statement|Redis command|structure of an array) |.* is assumed to succeed)/m;
@@ -27,6 +29,7 @@ export function excusesCheck(container: Container, earlier: EarlierRules): boole
   const { config, listening, probing } = container;
   const isLenient = earlier.includes('lenientPrograms');
   if (!isLenient && probing?.lastGap === 'no-program') return false;
+  if (noteOnCheck(container, earlier) !== null) return false;
   if (SKIPPED.test(probing?.output ?? '') || (!isLenient && probing?.lastGap === 'skipped')) return true;
   if (listening.length === 0 || !runsStandIn(container) || probing?.output.includes('not found')) return false;
   const test = config.health?.test.join(' ') ?? '';
@@ -34,6 +37,17 @@ export function excusesCheck(container: Container, earlier: EarlierRules): boole
   if (EXAMINES_OUTPUT.test(test) && (isLenient || USES_SHELL.test(test))) return true;
   if (RUNS_OWN_CODE.test(test) && !earlier.includes('standInCode')) return true;
   return NEEDS_REAL_SERVER.test(test) || looksForOwnFile(container, test);
+}
+
+/** Returns a note if the container's program listens on none of the ports that its health check calls. */
+export function noteOnCheck(container: Container, earlier: EarlierRules): string | null {
+  const { config, listening } = container;
+  if (earlier.includes('standInCode') || /^(host$|container:)/.test(config.mode ?? '')) return null;
+  const open = [...new Set(listening.flatMap(({ port, protocol }) => (protocol === 'tcp' ? port : [])))];
+  const called = portsCalledByCheck(config);
+  if (called.length === 0 || called.some((port) => open.includes(port))) return null;
+  if (open.length > 0) return wrongPortNote(called[0]!, open);
+  return runsStandIn(container) ? `swarmscope: nothing listens on port ${called[0]} yet.` : null;
 }
 
 /** The real program may write any file, except one that Docker supplies or that the container's command manages. */

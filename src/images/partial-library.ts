@@ -20,7 +20,7 @@ import { finishesOn, followsExpose, keepAliveOf, routesOf, runsRegistry, upstrea
 import { withDefinedBehaviour } from './defined-program.ts';
 import { exampleRequests } from './examples/example-requests.ts';
 import { visitsOf } from './examples/visits.ts';
-import { excusesCheck } from './excused-checks.ts';
+import { excusesCheck, noteOnCheck } from './excused-checks.ts';
 import { inferWiring } from './inference/infer-wiring.ts';
 import { isRegistryImage } from './kinds/image-kind.ts';
 import { heldBy, lockOf, MAIN_SHELL, ownPageOf, recordsOf, runsOwnCode, runsServer, runsStandIn } from './launch.ts';
@@ -76,6 +76,7 @@ export const imageLibrary: ImageLibrary = {
   routesOf,
   upstreamsOf,
   excusesCheck,
+  noteOnCheck,
   dataIn,
   heldBy,
   recordsOf,

@@ -261,7 +261,7 @@ export interface HostNetworkInfo {
   interfaces: readonly InterfaceInfo[];
   nameserver: string;
   /** Ports on which something listens; `process` as `ss -p` names it. */
-  listening: readonly { protocol: 'tcp' | 'udp'; address: string; port: number; process: string }[];
+  listening: readonly { protocol: 'tcp' | 'udp'; address: string; port: number; process: string; isIpv4Only?: true }[];
   /** Oldest first. Absent in a container, and on a host whose daemon is down. */
   forwards?: readonly PortForward[];
   /** Absent in a container, and until a rule is typed. */

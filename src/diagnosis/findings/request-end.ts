@@ -1,5 +1,6 @@
 /** Classifies why the user's request failed, such as an unknown name or an unpublished port, for `request-failed`. */
 
+import { mostRelevantLine } from '../../lib/error-line.ts';
 import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { RequestEnd } from '../../protocol/finding.ts';
@@ -8,7 +9,6 @@ import type { ServiceView } from '../../protocol/snapshot.ts';
 import { withoutIds } from '../../protocol/task-slot.ts';
 import { isNamed } from '../assessment/requests.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import { mostRelevantLine } from '../facts/situation/slot-failures.ts';
 import { lacksTasks } from './failure-causes.ts';
 import { nameMismatchOf } from './name-mismatch.ts';
 

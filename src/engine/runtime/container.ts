@@ -234,7 +234,7 @@ export interface Container {
   /** The running processes, the main one first. Empty unless running. */
   processes: ProcessState[];
   /** The ports that its processes listen on. */
-  listening: { port: number; protocol: 'tcp' | 'udp'; process: number; isLoopback?: true }[];
+  listening: { port: number; protocol: 'tcp' | 'udp'; process: number; isLoopback?: true; isIpv4Only?: true }[];
   /** Its variables that name a secret, and that its program would read from a file as `VARIABLE_FILE`. */
   fileVariables?: readonly string[];
   /** The number for the next exec or health check process. */

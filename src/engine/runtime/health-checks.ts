@@ -94,7 +94,11 @@ export class HealthChecks {
   }
 
   /** Records the result of a check. */
-  probed(container: Container, code: number): void {
+  probed(container: Container, ownCode: number): void {
+    const { output = '', lastGap } = container.probing ?? {};
+    // A command that is only assumed to succeed cannot do so if it calls a port on which nothing listens.
+    const isAssumed = ownCode === 0 && lastGap !== 'stand-in' && whyAssumed(output, lastGap, 0) !== null;
+    const code = isAssumed && this.owner.library.noteOnCheck(container, this.kernel.earlier) ? 1 : ownCode;
     const exitCode =
       code > 0 &&
       this.owner.library.excusesCheck(container, this.kernel.earlier) &&
@@ -120,12 +124,16 @@ export class HealthChecks {
   }
 
   /** `ownCode` is the command's exit code. It differs from `exitCode` if the check was excused. */
-  private probeResult({ probing }: Container, exitCode: number, ownCode: number): Probe {
-    const { startedAt = this.kernel.now, output: whole = '', lastGap } = probing ?? {};
+  private probeResult(container: Container, exitCode: number, ownCode: number): Probe {
+    const { startedAt = this.kernel.now, output: whole = '', lastGap } = container.probing ?? {};
     const text = whole.slice(0, PROBE_OUTPUT);
     const isExplained = exitCode !== 0 || this.kernel.earlier.includes('lenientPrograms');
     const reason = isExplained ? null : whyAssumed(whole, lastGap, ownCode);
-    const output = reason === null ? text : `${text.replace(/[^\n]$/, '$&\n')}${ASSUMED_CHECK}, because ${reason}.\n`;
+    // A check whose tool is missing has not called anything.
+    const hasCalled = exitCode > 0 && lastGap !== 'no-program' && !/not found|^OCI runtime/.test(text);
+    const missed = hasCalled ? this.owner.library.noteOnCheck(container, this.kernel.earlier) : null;
+    const note = reason === null ? missed : `${ASSUMED_CHECK}, because ${reason}.`;
+    const output = note === null ? text : `${text.replace(/[^\n]$/, '$&\n')}${note}\n`;
     return { startedAt, endedAt: this.kernel.now, exitCode, output };
   }
 }

@@ -106,6 +106,8 @@ export interface ImageLibrary {
   upstreamsOf(container: Container): Upstream[] | undefined;
   /** Returns true if the health check that has just failed could only pass with the image's real software. */
   excusesCheck(container: Container, earlier: ProgramContext['earlier']): boolean;
+  /** Returns a line for the output of a failed health check, if it has missed the container's server. */
+  noteOnCheck(container: Container, earlier: ProgramContext['earlier']): string | null;
   /** Counts the user's data in the files of a volume. */
   dataIn(files: readonly (readonly [path: string, file: FileNode])[]): VolumeContents;
   /** Counts the data of the container's server. */

@@ -216,7 +216,7 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
   const sockets = network.sockets(container);
   const qualified = (token: string): string => `${container.run}.${process.number}/${token}`;
   return {
-    listen: (port, protocol = 'tcp', isLoopback = false) => {
+    listen: (port, protocol = 'tcp', isLoopback = false, isIpv4Only = false) => {
       const isSame = (one: { port: number; protocol: string }): boolean =>
         one.port === port && one.protocol === protocol;
       // Simplified: the second listener in a shared namespace keeps running.
@@ -226,7 +226,13 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
       }
       container.listening = [
         ...container.listening,
-        { port, protocol, process: process.number, ...(isLoopback && { isLoopback }) },
+        {
+          port,
+          protocol,
+          process: process.number,
+          ...(isLoopback && { isLoopback }),
+          ...(isIpv4Only && { isIpv4Only }),
+        },
       ];
       if (process.token === null && protocol === 'tcp') host.inference?.serves(container, port);
     },

@@ -136,8 +136,8 @@ export interface LoginRefusal {
 
 /** The sockets that a program has: part of its context. */
 export interface Sockets {
-  /** Starts listening on a port, of all addresses or only of 127.0.0.1. */
-  listen(port: number, protocol?: 'tcp' | 'udp', isLoopback?: boolean): void;
+  /** Starts listening on a port, of all addresses or only of 127.0.0.1. With `isIpv4Only`, it would refuse `::1`. */
+  listen(port: number, protocol?: 'tcp' | 'udp', isLoopback?: boolean, isIpv4Only?: boolean): void;
   /** Stops listening on a port. */
   unlisten(port: number, protocol?: 'tcp' | 'udp'): void;
   /** Answers a request. */

@@ -9,7 +9,8 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { clientNamed } from '../../lib/clients/catalogue.ts';
 import type { Client, ClientIo } from '../../lib/clients/client.ts';
 import { parseUrl } from '../../lib/clients/http.ts';
-import { recordPackages } from '../catalogue/image-tools.ts';
+import { mayBeAdded, recordPackages } from '../catalogue/image-tools.ts';
+import { knownBaseOf } from '../catalogue/known-base.ts';
 import { readFile } from './file-commands.ts';
 import { startReading } from './script-input.ts';
 import { type ScriptState, wakeAfter, write } from './script-state.ts';
@@ -50,6 +51,10 @@ export function notifyClient(
   if (client) act(client, clientIo(childContext(context, state), state, running, ''), running.state);
 }
 
+/** GNU's wget, which a package brings, also tries the other addresses of a name. */
+const hasAlpineWget = (context: ProgramContext): boolean =>
+  context.image !== null && knownBaseOf(context.image) === 'alpine' && !mayBeAdded(context, 'wget');
+
 function clientIo(
   context: ProgramContext,
   state: ScriptState,
@@ -62,6 +67,7 @@ function clientIo(
     nowMs: context.now / 1000,
     user: context.config.user,
     briefConnections: context.earlier.includes('briefConnections'),
+    prefersIpv6: running.name === 'wget' && hasAlpineWget(context),
     facts: { interfaces, nameserver, listening },
     stdin,
     isTerminal: false,

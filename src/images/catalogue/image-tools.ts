@@ -114,8 +114,12 @@ export function isGoneFrom(contents: Contents, name: string): boolean {
   const isAbsent = TOOLS_ABSENT_FROM_TAGS.some(
     ([one, tags, tools]) => one === repository && tags.test(tag) && tools.split(' ').includes(name),
   );
-  return isAbsent && !isAddedByBuild(image, name) && !isInstalled(contents, name);
+  return isAbsent && !mayBeAdded(contents, name);
 }
+
+/** Returns true if a build step or a package manager may have added the tool. */
+export const mayBeAdded = (contents: Contents, name: string): boolean =>
+  (contents.image && isAddedByBuild(contents.image, name)) || isInstalled(contents, name);
 
 /** The list of installed packages. It is a file, so that `docker commit` keeps it. */
 const PACKAGES_FOLDER = '/var/lib/misc';

@@ -132,7 +132,7 @@ export interface HostCalls {
   installed(name: string, folder: string): string | null;
 
   /** Returns false if the port is in use. */
-  listen(port: number, isLoopback: boolean): boolean;
+  listen(port: number, isLoopback: boolean, isIpv4Only?: boolean): boolean;
   unlisten(port: number): void;
   /** Answers a `request`, once. */
   respond(connection: number, reply: Reply): void;

@@ -135,12 +135,12 @@ export class Turn {
         return { cpus, release: KERNEL_VERSION, uptimeSeconds: context.now / 1e6, load: 0, ...memory };
       },
       interfaces: () => context.network.interfaces.map(({ name, address, mac }) => ({ name, address, mac })),
-      listen(port, isLoopback) {
+      listen(port, isLoopback, isIpv4Only) {
         machine.charge(INSTRUCTIONS.connect);
         const isTaken = context.network.listening?.some((one) => one.port === port && one.protocol === 'tcp');
         if (isTaken || run.ports.includes(port) || run.ports.length >= MOST_PORTS) return false;
         run.ports.push(port);
-        context.sockets.listen(port, 'tcp', isLoopback);
+        context.sockets.listen(port, 'tcp', isLoopback, isIpv4Only);
         return true;
       },
       unlisten(port) {

@@ -66,11 +66,38 @@ const CLIENT_PORTS: readonly (readonly [RegExp, number])[] = [
   [/(localhost|127\.0\.0\.1)(\/|\s*$|\s+\D)/, 80],
 ];
 
-function portsInHealthCheck({ health, env }: Pick<ContainerConfig, 'env' | 'health'>): number[] {
-  if (!health) return [];
-  const test = health.test.join(' ').replace(/\$\{?(\w+)(?::-(\w+))?\}?/g, (_, name: string, fallback = '') => {
+/** Returns the health check's command with its variables filled in. */
+function testOf({ health, env }: Pick<ContainerConfig, 'env' | 'health'>): string {
+  return (health?.test ?? []).join(' ').replace(/\$\{?(\w+)(?::-(\w+))?\}?/g, (_, name: string, fallback = '') => {
     return env.findLast((entry) => entry.startsWith(`${name}=`))?.slice(name.length + 1) ?? fallback;
   });
+}
+
+/** `localhost:8080`, `http://localhost/`, `nc -z localhost 8080`, and Node.js's `{ port: 8080 }` and `connect(8080)`. */
+const OWN_ADDRESS =
+  /(?:localhost|127\.0\.0\.1|0\.0\.0\.0)[: ](\d{2,5})\b|http:\/\/(?:localhost|127\.0\.0\.1)(?![\w.:$])|\b(?:port: ?|connect\()(\d{2,5})\b/g;
+
+/** Returns the ports of its own container that a health check plainly calls. */
+export function portsCalledByCheck(config: Pick<ContainerConfig, 'env' | 'health'>): number[] {
+  const test = testOf(config);
+  const namesOtherHost = /\bhost(name)?: ?['"](?!localhost|127\.)|connect\(\d+, ?['"](?!localhost|127\.)/.test(test);
+  return namesOtherHost
+    ? []
+    : Array.from(test.matchAll(OWN_ADDRESS), ([, port, option]) => Number(port ?? option ?? 80));
+}
+
+/** Returns true if a setting or a mounted file may have moved a server to this port. A public URL does not. */
+export function mayBeConfiguredWith({ env, files = [], mounts }: ContainerConfig, port: number): boolean {
+  const number = new RegExp(`(?<![\\w.])${port}(?![\\w.])`);
+  const settings = env.filter((entry) => !/^(\w*_)?(url|origin)=/i.test(entry));
+  return (
+    [...settings, ...files.map(({ text }) => text)].some((text) => number.test(text)) ||
+    mounts.some(({ source, target }) => source.startsWith('/') && /etc|conf|\.(ya?ml|toml|ini|json|xml)$/.test(target))
+  );
+}
+
+function portsInHealthCheck(config: Pick<ContainerConfig, 'env' | 'health'>): number[] {
+  const test = testOf(config);
   const named = test.matchAll(/(?:[\w\])]:|(?:localhost|\.0\.[01])[ /]|\s-[pP] ?|--port[= ])(\d{2,5})\b/g);
   return [
     ...Array.from(named, ([, port]) => Number(port)),

@@ -25,7 +25,7 @@ import {
   served,
   tcpPorts,
 } from './http-server.ts';
-import { configuredPorts, exposedByUser, isPort } from './own-ports.ts';
+import { configuredPorts, exposedByUser, isPort, mayBeConfiguredWith } from './own-ports.ts';
 import { guessedFailureOf, serviceIdOf, startCalls } from './stand-in-calls.ts';
 
 const HINT = 'An x-swarmscope block in a stack file can define its behaviour (see Images in the manual).';
@@ -161,15 +161,22 @@ const ADMIN_PORTS = new Set([8080, 8222, 15672, 15692]);
 
 /**
  * Returns the ports to listen on: the exposed and configured ones, or else 80. Only a server that is not in the
- * catalogue also takes the targets of its published ports, so that a wrong target fails for a known one, as in Docker.
+ * catalogue also takes the targets of its published ports, and whichever port its health check calls, so that a
+ * wrong one fails for a known server, as in Docker.
  */
 function portsOf(context: ProgramContext, argv: readonly string[]): number[] {
   const { config } = context;
   const isKnown = !context.image?.history && (metadataFor(context)?.exposed.length ?? 0) > 0;
+  const mayServe = (port: number): boolean =>
+    !isKnown ||
+    context.earlier.includes('standInCode') ||
+    mayBeConfiguredWith(config, port) ||
+    (metadataFor(context)?.speaksHttp === false && ADMIN_PORTS.has(port));
+  const own = configuredPorts({ env: config.env, health: null }, argv);
   const ports = [
     ...tcpPorts(context.image?.exposed),
     ...(isKnown ? [] : targetPorts(config)),
-    ...configuredPorts(config, argv),
+    ...configuredPorts(config, argv).filter((port) => own.includes(port) || mayServe(port)),
   ].filter(isPort);
   // An unknown server with the daemon's socket may be there to relay it.
   const relay = !isKnown && socketMounts(context).length > 0 ? [RELAY_PORT] : [];

@@ -25,6 +25,8 @@ export interface ClientIo {
   readonly user?: string;
   /** True while a recorded past is replayed in which `ab -k` kept no connection. */
   readonly briefConnections?: boolean | undefined;
+  /** The client takes `localhost` for `::1`, and tries no other address. */
+  readonly prefersIpv6?: boolean;
   readonly facts: HostNetworkInfo;
   /** All of standard input; empty if nothing was given. */
   readonly stdin: string;

@@ -2,7 +2,7 @@
 
 import { SourcePositions } from '../../cli/compose/source-positions.ts';
 import { outlineOf } from '../../cli/compose/stack-references.ts';
-import { isMapping, type Value } from '../../cli/compose/value.ts';
+import { goText, isMapping, type Value } from '../../cli/compose/value.ts';
 import type { FilePlace } from '../../protocol/failure-test.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { StackSource } from './stack-source.ts';
@@ -40,6 +40,13 @@ export class StackPlaces {
     return Object.values(this.texts)
       .map((text) => path.reduce(child, outlineOf(text).get('services')))
       .findLast((value) => value !== undefined);
+  }
+
+  /** Returns the setting of a service's mount, or all its `volumes` if the files do not have it. */
+  mountAt(service: string, target: string): string[] {
+    const mounts = this.written(service, 'volumes');
+    const index = Array.isArray(mounts) ? mounts.findIndex((one) => goText(one).includes(target)) : -1;
+    return index < 0 ? ['volumes'] : ['volumes', String(index)];
   }
 
   /** Returns the line of a service's setting in the last file that has it, or else that of its nearest ancestor. */

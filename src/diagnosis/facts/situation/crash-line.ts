@@ -1,5 +1,5 @@
 /** Finds the line of the user's files at which a Node.js program has crashed. */
-import { mostRelevantLine } from './slot-failures.ts';
+import { mostRelevantLine } from '../../../lib/error-line.ts';
 
 export interface CrashLine {
   file: string;
@@ -29,7 +29,7 @@ export function crashError(files: Readonly<Record<string, string>>, log: readonl
   };
   const most = Math.max(1, ...Object.keys(files).map(shared));
   const rest = log.slice(place.quoted === undefined ? 0 : place.index + 3);
-  const message = rest.find((text) => /^\w*(Error|Exception)\b/.test(text)) ?? mostRelevantLine(rest.slice(0, -1));
+  const message = mostRelevantLine(rest);
   const candidates = Object.keys(files).filter((file) => shared(file) === most && fits(file));
   return candidates.length === 1 ? [{ file: candidates[0]!, line: place.line, message }] : [];
 }

@@ -1,4 +1,5 @@
 /** Finds the slots (replicas) of a service that have not yet recovered from their latest task failure. */
+import { mostRelevantLine } from '../../../lib/error-line.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { ExitFigures } from '../../../protocol/finding.ts';
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
@@ -122,13 +123,4 @@ export function exitDetails({ id, node, exited, exitReason }: TaskRecord, failur
       ? { is: kind }
       : (knownReason ?? { is: exitCode === 0 ? 'finished' : 'error' });
   return { task, taskId: id, node, count, exitCode, error, log: mostRelevantLine(log), reason };
-}
-
-const ERROR_WORDS =
-  /\b(error|fatal|emerg|panic|exception|denied|refused|not found|no such|cannot|can't|could not|failed)\b/i;
-
-/** Returns the last log line with an error word, or else the last line. Programs often print advice after an error. */
-export function mostRelevantLine(log: readonly string[]): string {
-  const lines = log.map((line) => line.trim()).filter(Boolean);
-  return lines.findLast((line) => ERROR_WORDS.test(line)) ?? lines.at(-1) ?? '';
 }

@@ -1,9 +1,10 @@
 /** Your latest request got no answer, or an HTTP error. This rule reports that as a finding. */
+
+import { mostRelevantLine } from '../../../lib/error-line.ts';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { FailedRequest } from '../../../protocol/network-view.ts';
 import { withoutIds } from '../../../protocol/task-slot.ts';
 import { ownersOf } from '../../facts/address-owners.ts';
-import { mostRelevantLine } from '../../facts/situation/slot-failures.ts';
 import { lastFailure } from '../last-failure.ts';
 import { requestEndOf } from '../request-end.ts';
 import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';

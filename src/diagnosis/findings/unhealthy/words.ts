@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { programMismatchIn } from '../../../docker/program-mismatch.ts';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { FindingTextBuilder } from '../../words/findings/words.ts';
+import { explainCheck } from '../../words/mismatches/check-text.ts';
 import { taskName } from '../../words/names.ts';
 
 export const words: FindingTextBuilder<'unhealthy'> = ({ figures }) => {
@@ -30,6 +31,7 @@ export const words: FindingTextBuilder<'unhealthy'> = ({ figures }) => {
     details: output && effect,
     ...(node && stopped === 0 && { command: 'docker ps', host: node }),
     remedy: healthRemedy(figures),
+    ...explainCheck(output),
     ...(figures.isOverloaded && {
       cause: t`Load is the cause: the check waits in the same queue as the requests.`,
       details: t`While a busy task is replaced, the service can answer even fewer.`,

@@ -20,6 +20,15 @@ const KILLED = 137;
 export const loopbackAdvice = (): string =>
   t`Run the other program as a service or container of its own, on the same network, and call it by its name.`;
 
+/** Explains the error with which PostgreSQL 18 refuses the mount of earlier versions. Its own words do not say so. */
+export function explainOldMount(log: string): { cause: string; remedy: string } | null {
+  if (!log.startsWith('Error: in 18+, these Docker images')) return null;
+  return {
+    cause: t`From version 18, PostgreSQL refuses a mount at /var/lib/postgresql/data.`,
+    remedy: t`Mount the volume at /var/lib/postgresql. If it has the data of an older version, keep that version's tag.`,
+  };
+}
+
 export function exitText({ task, node, exitCode }: Pick<ExitFigures, 'task' | 'node' | 'exitCode'>): string {
   if (exitCode === null || !node) return t`${task} has ended.`;
   if (exitCode === KILLED && !isIntroduced('exit-code')) return t`${task} on ${node} was killed.`;
@@ -51,10 +60,12 @@ export function exitExplanation({ reason, log, node, error: message }: ExitFigur
       const error = errorText(message);
       const causeWithoutLog = (): string =>
         error ? t`Last error: “${error}”.` : t`Its log is empty, or its log driver keeps none.`;
-      return {
-        cause: log ? t`Its log says: “${log}”` : causeWithoutLog(),
-        remedy: remedyForLog(log),
-      };
+      return (
+        explainOldMount(log) ?? {
+          cause: log ? t`Its log says: “${log}”` : causeWithoutLog(),
+          remedy: remedyForLog(log),
+        }
+      );
     }
   }
 }

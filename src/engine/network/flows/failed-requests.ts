@@ -3,6 +3,7 @@
  * observes: it emits no event and schedules nothing.
  */
 
+import { endOfLog } from '../../../lib/error-line.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { FailedRequest, FlowOrigin } from '../../../protocol/network-view.ts';
 import type { Container } from '../../runtime/container.ts';
@@ -39,7 +40,7 @@ export function noteOutcome(
   }
   const { event, origin, target, server, dropped, askedAt } = flow;
   const container = server && hosts.container(server.machine, server.container);
-  const log = (container?.logs ?? []).slice(-LOG_LINES).flatMap((line) => (line.at >= askedAt ? line.text : []));
+  const log = endOfLog(container?.logs ?? [], LOG_LINES).flatMap((line) => (line.at >= askedAt ? line.text : []));
   const { failedCall: call } = failed;
   // If the server's own call failed during this request, that is the deeper cause.
   const isServersCall =

@@ -40,7 +40,7 @@ const ARGUMENTS: { [Name in keyof HostCalls]: v.GenericSchema<unknown, Parameter
   makeFolder: v.tuple([text, flag]),
   remove: v.tuple([text, flag]),
   installed: v.tuple([text, text]),
-  listen: v.tuple([port, flag]),
+  listen: v.tuple([port, flag, v.optional(flag)]),
   unlisten: v.tuple([port]),
   respond: v.tuple([whole, v.object({ status: upTo(999), ...content })]),
   hangUp: v.tuple([whole]),

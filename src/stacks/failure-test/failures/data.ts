@@ -5,7 +5,6 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { goText } from '../../../cli/compose/value.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { isApartOnPurpose, isOneDatabase } from '../../../images/catalogue/separate-data.ts';
 import type { Experiment, Failure } from '../../../protocol/failure-test.ts';
@@ -65,17 +64,10 @@ export function lostData(evidence: Evidence): Failure[] {
     return failure(subject, evidence, {
       is: 'data-lost',
       symptom,
-      setting: ['volumes', ...(baseline.isChecklist ? mountIndex(marker, subject, baseline) : [])],
+      setting: baseline.isChecklist ? baseline.places.mountAt(subject.service.name, marker.target) : ['volumes'],
       ...whyLost(marker, subject, evidence),
     });
   });
-}
-
-/** Returns the position of the marker's mount in the service's `volumes`, if the files have it. */
-function mountIndex({ target }: LostMarker, { service }: Subject, { places }: Baseline): string[] {
-  const mounts = places.written(service.name, 'volumes');
-  const index = Array.isArray(mounts) ? mounts.findIndex((one) => goText(one).includes(target)) : -1;
-  return index < 0 ? [] : [String(index)];
 }
 
 const DATA_PATH =

@@ -1,7 +1,10 @@
 /** Says why a service's task ended, from what its container left behind: a stack trace or a failed health check. */
 import { t } from '@lingui/core/macro';
 import { crashError } from '../../../diagnosis/facts/situation/crash-line.ts';
-import { mostRelevantLine } from '../../../diagnosis/facts/situation/slot-failures.ts';
+import { explainOldMount } from '../../../diagnosis/words/findings/task-words.ts';
+import { explainCheck } from '../../../diagnosis/words/mismatches/check-text.ts';
+import { POSTGRES_DATA } from '../../../images/catalogue/stores-postgres.ts';
+import { mostRelevantLine } from '../../../lib/error-line.ts';
 import type { Failure, FilePlace } from '../../../protocol/failure-test.ts';
 import type { World } from '../../../sandbox/simulation/world.ts';
 import type { Baseline } from '../baseline.ts';
@@ -14,8 +17,9 @@ export function lastExit(world: World, serviceId: string): Exit | undefined {
   let found: Exit | undefined;
   for (const { id, kind, data } of world.events()) {
     if (id <= after || kind !== 'container.exited' || data.serviceId !== serviceId) continue;
-    // Swarm's own stop ends a container with 0, or with 128 plus the signal.
-    if (data.failedCheck !== undefined || (data.exitCode > 0 && data.exitCode < 128)) found = data;
+    // Swarm's own stop ends a container with 0, or with 128 plus the signal. Only npm exits with 1.
+    const isStopped = data.exitCode >= 128 || data.log?.at(-1) === 'npm error signal SIGTERM';
+    if (data.failedCheck !== undefined || (data.exitCode > 0 && !isStopped)) found = data;
   }
   return found;
 }
@@ -39,13 +43,17 @@ export const unguardedClient = (baseline: Baseline): FilePlace | null =>
     ? null
     : lineInCode(baseline, (line) => NEW_CLIENT.test(line));
 
-/** Returns the fields of a failure that the exit explains. `onlyCrash` leaves out all but the user's own exceptions. */
+/** Returns the fields of a failure that the exit explains. `onlyCrash` leaves out what the diagnosis says as well, unless it has a line to mark. */
 export function explainExit(subject: Subject, evidence: Evidence, onlyCrash = false): Partial<Failure> {
   const { baseline } = evidence;
   const { log = [], failedCheck } = evidence.lastExit(subject.id) ?? {};
   const [crash] = crashError(baseline.source?.project ?? {}, log);
   const isThrown = log.at(-1)?.startsWith('Node.js v') === true;
-  const error = crash?.message ?? log.find((line) => /^\w*Error\b/.test(line)) ?? mostRelevantLine(log);
+  const error = crash?.message ?? mostRelevantLine(log);
+  const { places } = baseline;
+  const { name } = subject.service;
+  const oldMount = explainOldMount(error);
+  if (oldMount) return { ...oldMount, place: places.placeOf(name, places.mountAt(name, POSTGRES_DATA)) };
   const client = isThrown && LOST_CONNECTION.test(error) && unguardedClient(baseline);
   if (client)
     return {
@@ -55,12 +63,15 @@ export function explainExit(subject: Subject, evidence: Evidence, onlyCrash = fa
     };
   if (crash)
     return { cause: t`The program crashes: “${error}”`, remedy: '', place: { file: crash.file, line: crash.line } };
+  const place = places.placeOf(name, ['healthcheck', 'test']);
+  const mismatch = explainCheck(failedCheck ?? '');
+  if (mismatch) return { ...mismatch, place };
   if (onlyCrash) return {};
   if (failedCheck === undefined) return error ? { cause: t`Its log says: “${error}”` } : {};
   const output = failedCheck.trim();
   return {
     cause: output ? t`Its health check fails: “${output}”` : t`Swarm stopped it as unhealthy.`,
     remedy: /not found/.test(output) ? t`Use a tool that the image has, or install it in the Dockerfile.` : '',
-    place: baseline.places.placeOf(subject.service.name, ['healthcheck', 'test']),
+    place,
   };
 }

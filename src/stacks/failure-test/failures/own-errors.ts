@@ -1,5 +1,6 @@
 /** Says why a program fails when no connection to another service does. */
 import { t } from '@lingui/core/macro';
+import { endOfLog, mostRelevantLine } from '../../../lib/error-line.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../../sandbox/copy/trial.ts';
 import { standingsOf } from '../../../sandbox/observer/standing.ts';
@@ -14,14 +15,17 @@ const ERROR_LINE = /error|exception|warning|fail|refused|denied/i;
 export function loggedError(trial: Trial, serviceId: string): string | undefined {
   const copy = trial.freeze()();
   const { world } = copy;
-  const query = { stdout: '1', stderr: '1', tail: String(LAST_LINES) };
+  const query = { stdout: '1', stderr: '1', tail: '50' };
   for (const { machine, container } of standingsOf(world.snapshot()).get(serviceId)?.live ?? [])
     copy.write(machine, 'GET', `/containers/${container.id}/logs`, query);
   world.advance(world.now + SECOND / 10);
-  return world
+  const lines = world
     .takeReplies()
-    .flatMap((reply) => ('chunk' in reply && 'text' in reply.chunk ? reply.chunk.text.trim() : []))
-    .findLast((line) => ERROR_LINE.test(line));
+    .flatMap((reply) => ('chunk' in reply && 'text' in reply.chunk ? { id: reply.id, text: reply.chunk.text } : []));
+  const errors = [...Map.groupBy(lines, ({ id }) => id).values()].flatMap((own) =>
+    endOfLog(own, LAST_LINES).flatMap(({ text }) => (ERROR_LINE.test(text) ? text : [])),
+  );
+  return mostRelevantLine(errors) || undefined;
 }
 
 /** Other variables with such a value, such as `SITE_URL`, may well mean the user's own machine. */

@@ -88,7 +88,8 @@ export class Server extends EventEmitter {
     if (!isLoopback && !EVERY_ADDRESS.includes(address) && !isOwn())
       return fail('EADDRNOTAVAIL', 'address not available');
     const port = wanted || FIRST_EPHEMERAL_PORT + Math.floor(Math.random() * 28_000);
-    if (servers.has(port) || !call('listen', port, isLoopback)) return fail('EADDRINUSE', 'address already in use');
+    if (servers.has(port) || !call('listen', port, isLoopback, isIP(address) === 4))
+      return fail('EADDRINUSE', 'address already in use');
     servers.set(port, this);
     this.#address = { address, family: `IPv${isIP(address)}`, port };
     this.#handle.setOpen(true);
