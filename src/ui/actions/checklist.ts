@@ -17,7 +17,7 @@ import { call, onMessage } from '../state/worker-client.ts';
 import { chooseFile, nameIn, openWorkspace, replaceText, textOf, useWorkspace } from '../state/workspace.ts';
 import { type FailedRequest, failedRequest, isCalm, withFailedRequest } from './failed-request.ts';
 import { buildAndDeploy } from './project.ts';
-import { withChecklistError } from './watch-breach.ts';
+import { leaveBreach, withChecklistError } from './watch-breach.ts';
 
 /** A deployment changes one service after another, so the test waits for a pause. */
 const PAUSE_MS = 200;
@@ -127,6 +127,8 @@ export const applyRemedy = ({ files: { before, after }, commands, afterwards }: 
     });
     for (const [name, text] of edits) replaceText(name, text);
     if (edits[0]) chooseFile(edits[0][0]);
+    // The reset below forgets the experiment that is being watched.
+    await leaveBreach();
     isRepairing = afterwards.length > 0;
     if (isRepairing) {
       ticket++;
