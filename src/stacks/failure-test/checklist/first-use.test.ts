@@ -43,7 +43,7 @@ test('a program that creates its table at its start reaches all five, but not on
   await stack.swarm.time.advance(60);
   expect(goalOf(await stack.check()).breach).toMatchObject({
     lead: 'app works only with the data that is left here.',
-    cause: expect.stringContaining('status 500'),
+    cause: expect.stringContaining('relation "messages" does not exist'),
   });
 });
 
@@ -60,7 +60,7 @@ test('a form that fails breaks the first promise, at its route', SLOW, async () 
   const checklist = await stack.check();
   expect(checklist.verdicts[0].breach).toMatchObject({
     lead: 'app fails when its form is submitted.',
-    cause: expect.stringMatching(/`POST \/` with `text=3`.*status 500/),
+    cause: expect.stringMatching(/`POST \/` with `text=3`.*status 500.*syntax error/),
     place: { file: 'notes/app.js', line: 24 },
   });
   expect(await stack.remedies(checklist)).toEqual({ remedies: [], whyNone: '' });
@@ -101,6 +101,20 @@ test('a stand-in gets an example of a health check that works, and is named for 
 test('a health check without its tool is told one that the image has', SLOW, async () => {
   const stack = await typed(ghost(2368, '    healthcheck: { test: curl -f localhost:2368, interval: 2s }\n'));
   expect(goalOf(await stack.check()).breach.advice).toContain('This image has node');
+});
+
+test('a volume of an unknown image is not said to hold its data', SLOW, async () => {
+  const stack = await typed(`services:
+  web:
+    image: acme/web:1
+    ports: ["80:80"]
+    volumes: ["data:/data"]
+    deploy:
+      placement: { constraints: [node.hostname == node2] }
+volumes:
+  data:
+`);
+  expect((await stack.check()).verdicts[2].note).toMatch(/^Every new task of web finds its volume\. Whether/);
 });
 
 test('a database that starts only on its old volume is not ready for real hosts', LONG, async () => {

@@ -155,10 +155,15 @@ function scopeOf(id: PromiseId, ran: readonly Experiment[], baseline: Baseline):
       );
     }
     case 'data': {
-      const names = namesOf(services.filter((one) => markers.some(({ serviceId }) => serviceId === one.id)));
+      const marked = services.filter((one) => markers.some(({ serviceId }) => serviceId === one.id));
+      const isKnown = ({ id, isOwnCode }: Subject): boolean =>
+        isOwnCode || markers.some((one) => one.serviceId === id && (one.folder || one.isImageVolume));
+      const [names, unsure] = [namesOf(marked.filter(isKnown)), namesOf(marked.filter((one) => !isKnown(one)))];
       const unmarked = namesOf(coverageOf(baseline).filter(({ tasks, data }) => tasks && data === false));
       return sentences(
-        t`Every new task of ${names} finds its data. That is no backup.`,
+        names && t`Every new task of ${names} finds its data. That is no backup.`,
+        unsure &&
+          t`Every new task of ${unsure} finds its volume. Whether its program keeps its data there is not known.`,
         unmarked && t`The data of ${unmarked} was not tested.`,
       );
     }
