@@ -12,6 +12,7 @@ import {
   completeConfigs,
   completeContainers,
   completeImages,
+  completeJoinableNetworks,
   completeNetworks,
   completeNodes,
   completeSecrets,
@@ -35,7 +36,7 @@ const words =
 const files: CompleteWord = async ({ files: named, current }) => named(current);
 
 const byName: ReadonlyMap<string, CompleteWord> = new Map<string, CompleteWord>([
-  ...entries(['network', 'network-add', 'network-rm', 'net'], completeNetworks),
+  ...entries(['network', 'network-add', 'network-rm', 'net'], completeJoinableNetworks),
   ...entries(['secret', 'secret-add', 'secret-rm'], completeSecrets),
   ...entries(['config', 'config-add', 'config-rm'], completeConfigs),
   ...entries(['constraint', 'constraint-add'], completeConstraint),

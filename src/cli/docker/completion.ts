@@ -36,6 +36,16 @@ export const completeConfigs: CompleteWord = ({ api }) =>
 export const completeNetworks: CompleteWord = ({ api }) =>
   quietly(async () => (await api.get<Network[]>('/networks')).map((network) => network.Name));
 
+/** Names of the networks that the command's service or container may join. */
+export const completeJoinableNetworks: CompleteWord = ({ api, path }) =>
+  quietly(async () => {
+    const accepts = ({ Name, Scope, Ingress, Attachable }: Network): boolean =>
+      path.startsWith('service')
+        ? (Scope === 'swarm' && !Ingress) || Name === 'bridge' || Name === 'host'
+        : Scope !== 'swarm' || Attachable;
+    return (await api.get<Network[]>('/networks')).filter(accepts).map((network) => network.Name);
+  });
+
 /** Names of running containers. */
 export const completeContainers: CompleteWord = (context) => containerNames(context, {});
 

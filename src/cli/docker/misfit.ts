@@ -72,10 +72,24 @@ function unknownOption(
   const isShort = (letter: string): boolean => flags.some(({ shorthand }) => shorthand === letter);
   if (/^--\w{1,3}$/.test(word) && [...word.slice(2)].every(isShort))
     return { is: 'option', word, form: word.slice(1), isSimilar: true };
-  const names = flags.map(({ name }) => `--${name}`).join('|');
-  const form = flags.length > MAX_CHOICES ? '' : usageLine(resolved).replace('OPTIONS', names);
+  const taker = flagTaking(word, value, flags);
+  if (taker) {
+    const letter = word.length === 2 && taker.shorthand;
+    const form = letter ? flagForm(taker).replace(/^\S+/, `-${letter}`) : flagForm(taker);
+    return { is: 'option', word, form, isSimilar: true };
+  }
+  const forms = flags.map(flagForm).join('] [');
+  const form = flags.length > MAX_CHOICES ? '' : usageLine(resolved).replace('OPTIONS', forms);
   // The rest of a short option may be its value.
   return { is: 'option', word: word.startsWith('--') ? word : word.replace(/(?<=^.{2}).{3,}/, '…'), form };
+}
+
+/** Finds the flag that the value is for, which another command may know by that name, as in `stack deploy -f a.yml`. */
+function flagTaking(word: string, value: string, flags: readonly Flag<unknown>[]): Flag<unknown> | undefined {
+  if (!/^-(\w|-.+)$/.test(word)) return undefined;
+  // Many options take a number, so the letter has to fit too.
+  const fits = ({ name }: Flag<unknown>): boolean => !/^\d+$/.test(value) || word === `-${name[0]}`;
+  return only(flags.filter((flag) => looksLikeValue(flag, value) && fits(flag)));
 }
 
 /** Finds the flag of which this is a misspelling, a part of the name, a value, or the kind of value. */

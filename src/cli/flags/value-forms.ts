@@ -8,6 +8,7 @@ const FORMS: Readonly<Record<string, readonly [form: string, looks?: RegExp]>> =
   constraint: ['KEY==VALUE', /[=!]=/],
   driver: ['DRIVER', /^(overlay|bridge)$/],
   env: ['NAME=VALUE', /^[A-Z_]+=/],
+  file: ['FILE', /\.ya?ml$|Dockerfile/],
   format: ["'{{.FIELD}}'"],
   image: ['IMAGE:TAG', /^[a-z][\w./-]*:[\w.-]+$/],
   label: ['KEY=VALUE', /^[a-z][\w.-]*=[^=]/],

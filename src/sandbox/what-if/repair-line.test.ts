@@ -37,6 +37,11 @@ async function repair(command, host = 'node1') {
 test.each([
   ['[dokcer] node ls', 'docker node ls'],
   ['docker [servcie] ls | grep web', 'docker service ls | grep web'],
+  [
+    "echo 'services: {a: {image: nginx}}' > a.yml; docker stack deploy -d [-f] a.yml app",
+    "echo 'services: {a: {image: nginx}}' > a.yml; docker stack deploy -d -c a.yml app",
+  ],
+  ['docker service create -d [-r] 2 nginx', 'docker service create -d --replicas 2 nginx'],
   ['docker [ls] service', 'docker service ls'],
   ['docker [scale] web=3', 'docker service scale web=3'],
   ['docker service scale [wbe]=3', 'docker service scale web=3'],

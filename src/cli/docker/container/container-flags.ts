@@ -103,7 +103,11 @@ export const containerFlags = {
   noHealthcheck: boolFlag({ name: 'no-healthcheck', description: "Do not run the image's health check" }),
   platform: stringFlag({ name: 'platform', description: 'Platform of the image, where it has several' }),
   privileged: boolFlag({ name: 'privileged', description: 'Give it all rights' }),
-  publish: stringListFlag({ name: 'publish', shorthand: 'p', description: 'Ports of it to open on the host' }),
+  publish: stringListFlag({
+    name: 'publish',
+    shorthand: 'p',
+    description: "Make a container's port reachable on the host (HOST_PORT:CONTAINER_PORT)",
+  }),
   publishAll: boolFlag({
     name: 'publish-all',
     shorthand: 'P',
