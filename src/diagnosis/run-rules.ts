@@ -97,6 +97,8 @@ function isNew({ since }: FindingEntry, { history, lastInput, now }: Situation):
 /** Converts an internal entry to the public `Finding` of a snapshot. */
 export function toFinding(entry: FindingEntry, situation: Situation): Finding {
   const { id, code, severity, subject, since, cause, event, figures } = entry;
+  // The option that came after an image is the user's own word, and no advice.
+  const isInStack = code !== 'option-after-image' && situation.serviceWithId(subject.id)?.stack !== undefined;
   const beganBeforeHistory =
     situation.lastInput !== 'unknown' && since.id === 0 && since.at === situation.history.first.at;
   return {
@@ -109,6 +111,7 @@ export function toFinding(entry: FindingEntry, situation: Situation): Finding {
     event,
     isNew: isNew(entry, situation),
     ...((entry.isUndated || beganBeforeHistory) && { isUndated: true }),
+    ...(isInStack && { isInStack: true }),
     figures,
   } as Finding;
 }

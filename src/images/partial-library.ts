@@ -21,6 +21,7 @@ import { withDefinedBehaviour } from './defined-program.ts';
 import { exampleRequests } from './examples/example-requests.ts';
 import { visitsOf } from './examples/visits.ts';
 import { excusesCheck, noteOnCheck } from './excused-checks.ts';
+import { addressFacts } from './inference/address-facts.ts';
 import { inferWiring } from './inference/infer-wiring.ts';
 import { isRegistryImage } from './kinds/image-kind.ts';
 import { heldBy, lockOf, MAIN_SHELL, ownPageOf, recordsOf, runsOwnCode, runsServer, runsStandIn } from './launch.ts';
@@ -41,6 +42,7 @@ export const imageLibrary: ImageLibrary = {
   filesOf: filesOfImage,
   lacksAccount,
   unreplicatedData,
+  addressFacts,
   programNamed,
   mainProcess(place) {
     const { config, image } = place;

@@ -14,6 +14,7 @@ import type {
   AddressMismatch,
   FileMismatch,
   LoginMismatch,
+  LoopbackMismatch,
   NameMismatch,
   ProgramMismatch,
   RefusedLogin,
@@ -95,6 +96,8 @@ export interface ExitFigures {
   error: string;
   /** The line of its log that most likely gives the reason. Empty if it logged nothing, and on a watched swarm. */
   log: string;
+  /** The environment variable that its log asks for. */
+  variable?: string;
   reason:
     | { is: 'error' | 'finished' | 'killed' | 'unhealthy' }
     | { is: 'out-of-memory'; limitBytes: number; neededBytes: number | null }
@@ -209,7 +212,8 @@ export type RequestEnd =
   | { is: 'answered'; status: number; server: string; log: string }
   | { is: 'name-outside' | 'name-apart' | 'name-without-tasks'; service: string }
   | { is: 'name-unknown'; similar: string | null; mismatch: NameMismatch }
-  | { is: 'loopback' | 'default-bridge' }
+  | { is: 'default-bridge' }
+  | { is: 'loopback'; mismatch?: LoopbackMismatch }
   | { is: 'refused'; refusal: ContainerRefusal }
   | ({ is: 'unpublished'; node: string } & FindingFigures['port-not-published'])
   | { is: 'no-task'; service: string }
@@ -563,6 +567,8 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
    */
   'crash-loop': ExitFigures &
     Unreached & {
+      /** Its log has a refused call to `localhost`. */
+      loopback?: LoopbackMismatch;
       slots: number;
       others?: number;
       nearly?: number;
@@ -769,6 +775,8 @@ export type FindingOf<Code extends FindingCode> = {
     isNew: boolean;
     /** Its beginning is unknown, and `since` only orders it. */
     isUndated?: true;
+    /** Its subject is a service of a stack, so advice names the file's keys. */
+    isInStack?: true;
     figures: FindingFigures[One];
   };
 }[Code];

@@ -45,10 +45,18 @@ export interface RefusedLogin {
 export interface NameMismatch {
   of: 'name';
   given: string;
+  /** The caller's environment variable that has this name. */
+  variable?: string;
   /** The name that resolves, and what `given` is to its service. With `network`, only a common network is missing. */
   meant?: { name: string; by: 'container-name' | 'image' | 'task' | 'spelling' | 'network' };
   /** The names of the other services on the caller's networks. */
   known: string[];
+}
+
+/** A program calls `localhost`. `meant` is the service on its networks whose image is known to serve that port. */
+export interface LoopbackMismatch {
+  variable?: string;
+  meant?: string;
 }
 
 export interface AddressMismatch {

@@ -343,6 +343,10 @@ export interface ServiceView {
   }[];
   /** The data folder of a database without replication. Absent for a single task, and on a watched swarm. */
   unreplicatedData?: string;
+  /** The hosts that its variables name, and nothing else of their values. Absent: none, or a watched swarm. */
+  hostVariables?: readonly { readonly variable: string; readonly host: string; readonly port: number | null }[];
+  /** The port on which a data store of its image's name usually listens. Absent for others, and on a watched swarm. */
+  storePort?: number;
   /** The names of the secrets in its spec. Absent: none, or a watched swarm. */
   secrets?: readonly string[];
   /** An option of Docker's own among its arguments. */

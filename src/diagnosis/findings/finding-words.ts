@@ -6,6 +6,7 @@ import { nodeArgumentOf } from '../words/findings/node-words.ts';
 import { DEMOTE, isCommand, REMOVE_NODE, type RemedyStep, runCommand, stepsOf } from '../words/findings/remedy.ts';
 import { remedyText } from '../words/findings/remedy-text.ts';
 import { servicePs } from '../words/findings/service-words.ts';
+import { inStackTerms } from '../words/findings/stack-advice.ts';
 import type { FindingText, FindingTextBuilder, Prevention } from '../words/findings/words.ts';
 import * as allWords from './all-words.ts';
 import { allowsRecovery, captionRoleOf, TRAITS } from './finding-traits.ts';
@@ -38,7 +39,7 @@ export function findingTextOf(finding: Finding, findings: readonly Finding[]): S
     details: details || '',
     command: isOff ? '' : command,
     host,
-    remedy,
+    remedy: finding.isInStack ? inStackTerms(remedy) : remedy,
     ...(misfit && { misfit }),
     ...(caption && { caption: captionNow(caption, findings) }),
     ...(fix && !findings.some(({ code }) => code === 'quorum-lost') && { fix }),

@@ -10,9 +10,18 @@ import { withoutIds } from '../../protocol/task-slot.ts';
 import { isNamed } from '../assessment/requests.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { lacksTasks } from './failure-causes.ts';
-import { nameMismatchOf } from './name-mismatch.ts';
+import { type Caller, loopbackMismatchOf, nameMismatchOf } from './name-mismatch.ts';
 
-export function requestEndOf(request: FailedRequest, situation: Situation): RequestEnd {
+/** `isByProgram`: a server sent it. The address of a typed request comes from no variable. */
+export function requestEndOf(request: FailedRequest, situation: Situation, isByProgram: boolean): RequestEnd {
+  const end = endOf(request, situation);
+  if (isByProgram) return end;
+  if (end.is !== 'name-unknown') return end.is === 'loopback' ? { is: 'loopback' } : end;
+  const { variable: _, ...mismatch } = end.mismatch;
+  return { ...end, mismatch };
+}
+
+function endOf(request: FailedRequest, situation: Situation): RequestEnd {
   const { result, server, target, caller, refusal, drop } = request;
   if (typeof result === 'number')
     return {
@@ -22,7 +31,11 @@ export function requestEndOf(request: FailedRequest, situation: Situation): Requ
       log: mostRelevantLine(server?.log ?? []),
     };
   const isLoopback = caller !== null && !caller.networks.includes('host') && /^(localhost$|127\.)/.test(target.host);
-  if (isLoopback && result === 'connection refused') return { is: 'loopback' };
+  if (isLoopback && result === 'connection refused')
+    return {
+      is: 'loopback',
+      mismatch: loopbackMismatchOf(target.port, callerOf(request, situation), situation.snapshot),
+    };
   if (refusal) return { is: 'refused', refusal };
   const known = result === 'name not found' ? unresolved(request, situation) : closedPort(request, situation);
   return (
@@ -30,12 +43,18 @@ export function requestEndOf(request: FailedRequest, situation: Situation): Requ
   );
 }
 
+const callerOf = ({ caller }: FailedRequest, { snapshot: { network, networks = [] } }: Situation): Caller => ({
+  id: network?.endpoints.find((one) => one.name === caller?.name)?.service ?? undefined,
+  networks: networks.filter((one) => caller?.networks.includes(one.name)),
+});
+
 /** Explains a failure at a service that has a running task by now. Returns null unless that is a loop's next attempt. */
 const betweenAttempts = (service: ServiceView, at: Micros, situation: Situation): RequestEnd | null =>
   lacksTasks(service, at, situation) ? { is: 'between-attempts', service: service.name } : null;
 
 /** Explains a failed DNS lookup. Returns null if the name should have resolved. */
-function unresolved({ target, caller, at }: FailedRequest, situation: Situation): RequestEnd | null {
+function unresolved(request: FailedRequest, situation: Situation): RequestEnd | null {
+  const { target, caller, at } = request;
   const { services, machines, networks = [], network } = situation.snapshot;
   // `caller` is the calling container, and null for a client outside any container.
   const name = target.host.replace(/^tasks\./, '');
@@ -45,9 +64,7 @@ function unresolved({ target, caller, at }: FailedRequest, situation: Situation)
   const service = named.find(isShared) ?? named[0];
   const container = network?.endpoints.find((one) => one.name === name);
   if (!service && !container) {
-    const id = network?.endpoints.find((one) => one.name === caller?.name)?.service ?? undefined;
-    const own = networks.filter((one) => caller?.networks.includes(one.name));
-    const mismatch = nameMismatchOf(name, { id, networks: own }, situation.snapshot);
+    const mismatch = nameMismatchOf(name, callerOf(request, situation), situation.snapshot);
     const [spelled, runnerUp] = suggestSpellings(
       name,
       (caller ? services : machines).map((one) => one.name),

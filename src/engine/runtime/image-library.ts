@@ -8,7 +8,7 @@ import type { Visit } from '../../docker/behaviour/visits.ts';
 import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { ProxyRoute, Upstream } from '../../protocol/proxy-route.ts';
-import type { HeldData, VolumeContents } from '../../protocol/snapshot.ts';
+import type { HeldData, ServiceView, VolumeContents } from '../../protocol/snapshot.ts';
 import type { ExampleName, StartRequest } from '../../protocol/start.ts';
 import type { Service } from '../store/objects.ts';
 import type { Container, ContainerConfig, Image, ProcessState } from './container.ts';
@@ -69,6 +69,8 @@ export interface ImageLibrary {
    * folder is in doubt. `configText` reads a config by its ID.
    */
   unreplicatedData(spec: Service['spec'], configText: (id: string) => string | null): string | null;
+  /** Returns the addresses in a service's variables, and the usual port of its data store. */
+  addressFacts(spec: Service['spec']['task']['container']): Pick<ServiceView, 'hostVariables' | 'storePort'>;
 
   /** Looks up a program by the name stored in a process's state. */
   programNamed(name: string): Program;

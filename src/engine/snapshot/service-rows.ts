@@ -16,6 +16,7 @@ import { type TaskRows, withoutDigest } from './task-rows.ts';
 export class ServiceRows {
   private readonly hues = new HuePicker();
   private readonly dataFolders = new WeakMap<Service['spec'], string | null>();
+  private readonly addresses = new WeakMap<Service['spec'], ReturnType<ImageLibrary['addressFacts']>>();
   private views: ServiceView[] = [];
 
   /** `tasks` must already be up to date with the store, because the task counts come from it. */
@@ -25,6 +26,10 @@ export class ServiceRows {
     this.hues.retainOnly((id) => Boolean(store.get('service', id)));
     const views = [...store.all('service')].map((service) => {
       const view = this.serviceView(service, tasks, downNodes);
+      Object.assign(
+        view,
+        cached(this.addresses, service.spec, () => library.addressFacts(service.spec.task.container)),
+      );
       const folder =
         view.desired > 1 &&
         !isJob(service) &&

@@ -122,5 +122,11 @@ export function exitDetails({ id, node, exited, exitReason }: TaskRecord, failur
     kind === 'killed' || kind === 'unhealthy'
       ? { is: kind }
       : (knownReason ?? { is: exitCode === 0 ? 'finished' : 'error' });
-  return { task, taskId: id, node, count, exitCode, error, log: mostRelevantLine(log), reason };
+  const variable = ASKS_FOR_VARIABLE.exec(log.join('\n'))?.slice(1).find(Boolean);
+  const line = mostRelevantLine(log);
+  return { task, taskId: id, node, count, exitCode, error, log: line, ...(variable && { variable }), reason };
 }
+
+/** The name follows the demand, perhaps on the next line, or is the subject of a complaint. */
+const ASKS_FOR_VARIABLE =
+  /\b(?:must|need to|[Pp]lease) (?:specify|set)\b[^A-Z.]{0,80}([A-Z]+_[A-Z\d_]+)\b|\b([A-Z]+_[A-Z\d_]+) (?:is not set|is required|must be set)/;

@@ -2,6 +2,7 @@
  * A service's tasks keep exiting and being replaced. A slot's (a replica's) loop is one finding, from its first exit
  * until a task stays up.
  */
+import { loopbackErrorIn } from '../../../docker/loopback-error.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { exitDetails, isJob, SETTLES_WITHIN } from '../../facts/situation/slot-failures.ts';
 import {
@@ -11,6 +12,7 @@ import {
   stillFailingHostOf,
   unreachedHostOf,
 } from '../exit-causes.ts';
+import { loopbackMismatchOf } from '../name-mismatch.ts';
 import { serviceRule } from '../rule.ts';
 
 export const crashLoop = serviceRule<'crash-loop'>((service, situation, found) => {
@@ -46,13 +48,16 @@ export const crashLoop = serviceRule<'crash-loop'>((service, situation, found) =
   const hasImproved = Boolean(calls.regained ?? calls.isReached) || uptime > failure.lifetime + SETTLES_WITHIN;
   const isRecovering =
     loops.length === 1 && situation.runs(current) && hasImproved && !calls.lacks && !calls.stillFailing;
+  const exit = exitDetails(record, failure, nameOf(current));
+  const ownCall = loopbackErrorIn(exit.log);
   return {
     severity: 'problem',
     since: failure.streakSince,
     event: failure.id,
     causes: exitCauses(service, failure, situation, found),
     figures: {
-      ...exitDetails(record, failure, nameOf(current)),
+      ...exit,
+      ...(ownCall && { loopback: loopbackMismatchOf(ownCall.port, service, situation.snapshot) }),
       slots,
       ...(loops.length > slots && !isJob(service) && { others: loops.length - slots }),
       ...(almostLooping > 0 && !isJob(service) && { nearly: almostLooping }),

@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { programMismatchIn } from '../../../docker/program-mismatch.ts';
 import type { FindingFigures } from '../../../protocol/finding.ts';
+import { explainLoopback } from '../../words/findings/loopback-words.ts';
 import { exitExplanation } from '../../words/findings/task-words.ts';
 import type { Explanation, FindingText, FindingTextBuilder } from '../../words/findings/words.ts';
 import { explainMismatch } from '../../words/mismatches/mismatch-text.ts';
@@ -29,10 +30,11 @@ export const words: FindingTextBuilder<'crash-loop'> = ({ subject: { name: servi
 /** A quoted command, or a call to a wrong name or port, says more than the log. */
 function mistakeText(
   task: string,
-  { mismatch, unreached: target, log }: FindingFigures['crash-loop'],
+  { mismatch, loopback, unreached: target, log }: FindingFigures['crash-loop'],
 ): Partial<FindingText> {
   const program = programMismatchIn(log);
   if (program) return explainMismatch(program);
+  if (loopback) return explainLoopback(loopback);
   if (!mismatch || !target) return {};
   return {
     symptom: t`${task} keeps exiting after it fails to call ${target}.`,

@@ -8,7 +8,7 @@ import { machineSubject, type Rule } from '../rule.ts';
 
 export const portNotPublished: Rule<'port-not-published'> = (situation) => {
   const { request } = lastFailure(situation);
-  const end = request && !request.caller ? requestEndOf(request, situation) : null;
+  const end = request && !request.caller ? requestEndOf(request, situation, false) : null;
   if (!request || end?.is !== 'unpublished') return [];
   const { is: _, node, ...figures } = end;
   const machine = situation.machineNamed(node);

@@ -31,7 +31,7 @@ export const requestFailed: Rule<'request-failed'> = (situation, found) => {
       address: addressOf(call),
       caller: { container: caller, machine: node ?? '' },
     },
-    end: requestEndOf(last, situation),
+    end: requestEndOf(last, situation, Boolean(call)),
     ...(owners && { owners }),
     ...relayField(request),
   };

@@ -2,8 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import type { FindingFigures, RequestEnd } from '../../../protocol/finding.ts';
+import { explainLoopback } from '../../words/findings/loopback-words.ts';
 import type { Remedy } from '../../words/findings/remedy.ts';
-import { loopbackAdvice } from '../../words/findings/task-words.ts';
 import { type FindingTextBuilder, sentences } from '../../words/findings/words.ts';
 import { explainMismatch } from '../../words/mismatches/mismatch-text.ts';
 import { addressName, containerTitle, staleAddressText } from '../../words/names.ts';
@@ -70,7 +70,7 @@ function endText(end: RequestEnd): string {
     case 'default-bridge':
       return t`The default bridge network does not resolve the names of containers.`;
     case 'loopback':
-      return t`In a container, localhost is that container itself, where nothing listens on that port.`;
+      return explainLoopback(end.mismatch).cause;
     case 'refused':
       return explainMismatch({ of: 'address', refusal: end.refusal }).cause;
     case 'unpublished': {
@@ -110,7 +110,7 @@ function remedyOf(end: RequestEnd): Remedy {
   if (is === 'name-unknown' && end.mismatch.meant) return explainMismatch(end.mismatch).remedy;
   if (is === 'refused' && (end.refusal.is === 'loopback' || end.refusal.is === 'other-port'))
     return explainMismatch({ of: 'address', refusal: end.refusal }).remedy;
-  if (is === 'loopback') return loopbackAdvice();
+  if (is === 'loopback') return explainLoopback(end.mismatch).remedy;
   return is === 'name-apart' || is === 'default-bridge'
     ? t`Attach both to a network that you have created, and call the other by its name. Services need an overlay network.`
     : null;

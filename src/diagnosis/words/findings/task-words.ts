@@ -1,24 +1,20 @@
 /** User-facing sentences about a task that has exited, shared by several findings and stories. */
 
 import { t } from '@lingui/core/macro';
+import { loopbackErrorIn } from '../../../docker/loopback-error.ts';
 import type { ExitFigures } from '../../../protocol/finding.ts';
 import { memoryAdvice, wrongPlatformAdvice } from '../container-remedies.ts';
 import { errorText } from '../docker-terms.ts';
 import { isIntroduced } from '../introduced-terms.ts';
+import { explainLoopback } from './loopback-words.ts';
 import { type Explanation, explanationOf } from './words.ts';
 
 /** The errors of common resolvers and servers for a name that DNS does not know. */
 const UNKNOWN_NAME =
   /host not found|name not found|no such host|could not translate host name|name or service not known|ENOTFOUND/i;
 
-/** The errors of common clients for a refused connection to the loopback. */
-const CALLS_ITSELF = /^(?=.*(ECONNREFUSED|connection refused|can't connect to))(?=.*(localhost|127\.0\.0\.1|::1\b))/i;
-
 /** The exit code after SIGKILL. */
 const KILLED = 137;
-
-export const loopbackAdvice = (): string =>
-  t`Run the other program as a service or container of its own, on the same network, and call it by its name.`;
 
 /** Explains the error with which PostgreSQL 18 refuses the mount of earlier versions. Its own words do not say so. */
 export function explainOldMount(log: string): { cause: string; remedy: string } | null {
@@ -35,7 +31,7 @@ export function exitText({ task, node, exitCode }: Pick<ExitFigures, 'task' | 'n
   return t`${task} on ${node} exited with code ${exitCode}.`;
 }
 
-export function exitExplanation({ reason, log, node, error: message }: ExitFigures): Explanation {
+export function exitExplanation({ reason, log, node, variable, error: message }: ExitFigures): Explanation {
   switch (reason.is) {
     case 'out-of-memory':
       return explanationOf(memoryAdvice(reason));
@@ -43,7 +39,10 @@ export function exitExplanation({ reason, log, node, error: message }: ExitFigur
       return explanationOf(wrongPlatformAdvice(reason, node ?? ''));
     case 'finished':
       return {
-        cause: t`Its command ends without an error, and a service restarts whatever ends.`,
+        // A shell without input ends silently. An image whose program prints something may have no `sleep`.
+        cause: log
+          ? t`Its command ends without an error, and a service restarts whatever ends.`
+          : t`A service restarts whatever ends, so give it a lasting command, such as \`sleep infinity\`.`,
         remedy: t`Give it a command that keeps running. For work that ends, remove the service and create it with \`--mode replicated-job\` or \`global-job\`.`,
       };
     case 'killed':
@@ -51,11 +50,11 @@ export function exitExplanation({ reason, log, node, error: message }: ExitFigur
     case 'unhealthy':
       return { cause: t`Swarm stopped it as unhealthy.` };
     case 'error': {
-      if (CALLS_ITSELF.test(log))
+      if (loopbackErrorIn(log)) return { ...explainLoopback(), details: t`Its log says: “${log}”` };
+      if (variable)
         return {
-          cause: t`In a container, localhost is that container itself, where nothing listens on that port.`,
-          details: t`Its log says: “${log}”`,
-          remedy: loopbackAdvice(),
+          cause: t`Its log asks for the variable \`${variable}\`: “${log}”`,
+          remedy: t`Set the environment variable \`${variable}\`.`,
         };
       const error = errorText(message);
       const causeWithoutLog = (): string =>
@@ -74,6 +73,5 @@ export function exitExplanation({ reason, log, node, error: message }: ExitFigur
 function remedyForLog(log: string): string {
   if (UNKNOWN_NAME.test(log))
     return t`Check that a service has that name and a running task, and that both are on the same overlay network.`;
-  if (/superuser password is not specified/.test(log)) return t`Set the environment variable \`POSTGRES_PASSWORD\`.`;
   return '';
 }

@@ -21,7 +21,7 @@ export function explainMismatch(mismatch: Exclude<Mismatch, FileMismatch | Scope
     case 'login':
       return explainLogin(mismatch);
     case 'name':
-      return explainName(mismatch);
+      return { ...explainName(mismatch), ...variableText(mismatch) };
     case 'address':
       return explainAddress(mismatch.refusal);
     case 'program':
@@ -59,6 +59,35 @@ function explainName({ meant, known, ...mismatch }: NameMismatch): Explanation {
           : t`That name is unknown on the caller's networks.`,
         remedy,
       };
+  }
+}
+
+/** Says which variable to change, if that is known. */
+function variableText({ meant, known, ...mismatch }: NameMismatch): Partial<Explanation> {
+  if (!mismatch.variable) return {};
+  const [given, variable] = [code(mismatch.given), code(mismatch.variable)];
+  const [name, names] = [code(meant?.name ?? ''), shortList(known.map(code))];
+  const remedy = t`Write ${name} in place of ${given} in ${variable}.`;
+  switch (meant?.by) {
+    case 'container-name':
+      return {
+        cause: t`${given} is a \`container_name\`, which Swarm ignores, so write ${name} in ${variable}.`,
+        remedy,
+      };
+    case 'image':
+      return { cause: t`${given} is only the name of an image, so write ${name} in ${variable}.`, remedy };
+    case 'task':
+      return { cause: t`${given} names a single task or container, so write ${name} in ${variable}.`, remedy };
+    case 'spelling': {
+      const similar = meant.name;
+      return { cause: t`Did you mean ${similar} in ${variable}?`, remedy };
+    }
+    case 'network':
+      return {};
+    case undefined:
+      return names
+        ? { cause: t`That name in ${variable} is unknown on the caller's networks, which have ${names}.` }
+        : {};
   }
 }
 

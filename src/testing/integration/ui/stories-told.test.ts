@@ -28,7 +28,7 @@ test.each([
   {
     name: 'a command that ends',
     moves: [docker('service create -d --name box ubuntu'), 'wait 30'],
-    told: [/^box\.1 keeps exiting with code 0\. Its command ends/],
+    told: [/^box\.1 keeps exiting with code 0\. .*sleep infinity/],
     never: /deployed/,
   },
   {
