@@ -35,7 +35,9 @@ test('nano writes a stack file that is then deployed, and marks errors at their 
   await edit(swarm, terminal, 'nano shop.yml; echo "exit $?"');
   await page.keyboard.insertText(stack.replace('replicas', 'replica'));
   const problem = diagnostics(page).getByRole('button');
-  await expect(problem).toHaveText(/line 5\s*services\.web\.deploy Additional property replica is not allowed/);
+  await expect(problem).toHaveText(
+    /line 5.*Did you mean replicas\?\s*services\.web\.deploy Additional property replica is not allowed/,
+  );
   await expect(page.locator('.cm-lint-marker-error')).toHaveCount(1);
   await expect(lineOf(page, 5).locator('.cm-lintRange-error')).toHaveText('replica: 2');
   await expect(page.locator('.cm-gutterElement', { hasText: /^5$/ })).toBeVisible();

@@ -3,6 +3,9 @@
  * The page asks the worker for diagnostics and completions, because the stack file parser runs there.
  */
 
+import type { Misfit } from './command-report.ts';
+import type { FileMismatch } from './mismatch.ts';
+
 import type { StackKey } from './word-help.ts';
 
 /** The names under which the editor can be called. */
@@ -33,6 +36,9 @@ export interface EditorProblem {
   /** An error prevents deploying the stack. A warning marks something that is ignored. */
   severity: 'error' | 'warning';
   message: string;
+  /** What is wrong with the line, as a refused deployment reports it. */
+  mismatch?: FileMismatch;
+  misfit?: Misfit;
 }
 
 /** One completion. */

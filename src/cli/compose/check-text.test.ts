@@ -145,3 +145,10 @@ describe('stack files recorded with the real client', () => {
     expect(errors).toEqual([]);
   });
 });
+
+it.each([
+  ['services:\n  web:\n\timage: nginx\n', { mismatch: { line: 3, repair: { is: 'tab' } } }],
+  ['services:\n  web:\n    image: nginx\n    replicas: 2\n', { misfit: { form: 'services.NAME.deploy.replicas' } }],
+])('says what is wrong with %j, as a deployment does', (text, cause) => {
+  expect(checkText('stack.yml', text, context)).toMatchObject([cause]);
+});

@@ -6,10 +6,13 @@
 import { validateImage } from '../../docker/image-reference.ts';
 import type { EditorProblem } from '../../protocol/editor.ts';
 import { convertService } from './convert-service.ts';
+import { fileMismatchOf } from './file-mismatch.ts';
+import { keyMisfit } from './key-misfit.ts';
 import { loadStackFiles } from './load.ts';
 import type { LoadContext } from './load-context.ts';
 import { deprecatedProperties, forbiddenProperties, unsupportedProperties } from './property-notes.ts';
 import { readYaml } from './read-yaml.ts';
+import { stackProblemOf } from './slips.ts';
 import { SourcePositions } from './source-positions.ts';
 import type { FileReferenceConfig, ServiceConfig, StackFile } from './stack-file.ts';
 import { isMapping, type Mapping } from './value.ts';
@@ -30,6 +33,14 @@ export function isYaml(name: string): boolean {
 /** Returns all diagnostics, errors first. */
 export function checkText(name: string, text: string, context: LoadContext): EditorProblem[] {
   if (!isYaml(name) || text.trim() === '' || text.length > MAX_CHARACTERS) return [];
+  const [first, ...others] = problemsIn(name, text, context);
+  if (!first) return [];
+  if (first.severity !== 'error' || !isStackFile(name, text)) return [first, ...others];
+  const mismatch = fileMismatchOf(name, text, (lines) => stackProblemOf(lines, context), 'stack');
+  return [{ ...first, ...(mismatch && { mismatch }) }, ...others];
+}
+
+function problemsIn(name: string, text: string, context: LoadContext): EditorProblem[] {
   const positions = new SourcePositions(text);
   const yaml = readYaml(text);
   if (!yaml.ok) return yamlProblems(yaml.message, positions);
@@ -68,8 +79,9 @@ function stackProblems(
     warn: (message) => warnings.push({ line: positions.ofMessage(message), severity: 'warning', message }),
   };
   const stack = loadStackFiles([{ name, config }], quiet);
-  if (!stack.ok) return [error(positions.ofMessage(stack.message), stack.message), ...warnings];
-  return [...serviceProblems(stack.value, positions), ...warnings];
+  if (stack.ok) return [...serviceProblems(stack.value, positions), ...warnings];
+  const misfit = keyMisfit(stack.message, [config]);
+  return [{ ...error(positions.ofMessage(stack.message), stack.message), ...(misfit && { misfit }) }, ...warnings];
 }
 
 /** Properties that stacks ignore. `build` still says how to make a service's image, and lacking one is an error. */

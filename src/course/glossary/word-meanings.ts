@@ -78,6 +78,8 @@ const SERVICE_KEYS: Readonly<Record<string, string>> = {
 
 /** Returns null if there is nothing to say beyond the key's name. */
 export function meaningOfKey({ path, help, isIgnored }: StackKey): string | null {
+  if (path === 'services.*.depends_on')
+    return t`docker compose starts these services first. A stack starts all in no order, so a program has to retry its calls.`;
   if (isIgnored) return t`A stack ignores this key. It has an effect only with docker compose.`;
   const own = KEYS[path] ?? SERVICE_KEYS[path.replace('services.*.', '')];
   return own ?? (help && meaningOfWord(help));

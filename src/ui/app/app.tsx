@@ -12,6 +12,7 @@ import { NOTICES_ID } from '../components/notice-card.ts';
 import { OpeningProgress } from '../features/sharing/opening-progress.tsx';
 import { useActivity, useIsPresenting } from '../state/activity/activity.ts';
 import { useIsPhone } from '../state/breakpoints.ts';
+import { useBypassedDrafts } from '../state/bypassed-drafts.ts';
 import { useCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { closeDialog, useDialog } from '../state/dialog.ts';
@@ -27,6 +28,7 @@ import { LanguageOffer } from './language-offer.tsx';
 import { LazyPanel } from './lazy-panel.tsx';
 import {
   ActionMenu,
+  BypassedNotice,
   CrashDialog,
   dialogs,
   ImportNotice,
@@ -102,6 +104,7 @@ function Overlays({ hasPresenterBar }: { hasPresenterBar: boolean }) {
   );
   const saveFailure = useOpening((state) => state.saveFailure);
   const hasRescuedText = useEditors((state) => state.rescued.length > 0);
+  const hasBypassedDraft = useBypassedDrafts((state) => state.files.length > 0);
   const isImported = useCluster((state) => state.start?.imported !== undefined);
   const watchingRun = useGuide((state) => state.watchingRun);
   const awaitsScene = useActivity(
@@ -131,6 +134,7 @@ function Overlays({ hasPresenterBar }: { hasPresenterBar: boolean }) {
         <LanguageOffer />
         {isImported && <ImportNotice />}
         {hasRescuedText && <RescuedTexts />}
+        {hasBypassedDraft && <BypassedNotice />}
         {hasRestoreNotice && <RestoreNotice />}
         {isScormPackage() && <PlatformLink />}
       </div>

@@ -60,6 +60,7 @@ export const NotSavedNotice = lazyWithRetry(
 );
 export const RestoreNotice = lazyWithRetry(prefetched(() => import('../features/sharing/autosave/restore-notice.tsx')));
 export const RescuedTexts = lazyWithRetry(prefetched(() => import('../features/workspace/rescued-texts.tsx')));
+export const BypassedNotice = lazyWithRetry(prefetched(() => import('../features/workspace/bypassed-notice.tsx')));
 export const WorkspaceColumn = lazyWithRetry(prefetched(() => import('./workspace-column.tsx')));
 
 // These are not prefetched. The course is large, and many visitors never open it.

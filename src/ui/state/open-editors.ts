@@ -6,6 +6,7 @@
 import { create } from 'zustand';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from '../../protocol/editor.ts';
 import { isAutosaved } from './activity/first-record.ts';
+import { watchBypassedDrafts } from './bypassed-drafts.ts';
 import { useClusterOwner } from './cluster-owner.ts';
 import { readSavedWorkspace } from './saved-workspace.ts';
 import { requestTerminalFocus } from './terminal-sessions.ts';
@@ -52,6 +53,7 @@ let author: string | null = null;
 
 /** Subscribes to the worker's editor messages. Call it once. */
 export function startEditors(): void {
+  watchBypassedDrafts();
   onMessage('editor-gone', ({ editor }) => {
     const document = useEditors.getState().documents.find(({ id }) => id === editor);
     if (!document) return;

@@ -43,20 +43,17 @@ function ObjectInspector({ selection }: { selection: ObjectRef }) {
   return (
     <div className="flex min-h-0 flex-1 flex-col phone:min-h-fit phone:flex-none" data-selection={selection}>
       <Heading snapshot={snapshot} inspected={inspected} />
-      {inspected.kind === 'event' ? (
-        <TimeButtons event={inspected.event} />
-      ) : (
-        <ActionButtons reference={selection} className="px-4 pt-2.5" />
-      )}
+      {inspected.kind === 'event' && <TimeButtons event={inspected.event} />}
       {inspected.kind === 'gone' ? (
         <>
+          <ActionButtons reference={selection} className="px-4 pt-2.5" />
           <div className="flex-none desktop:max-h-[30vh] overflow-y-auto px-4 pt-3 empty:hidden">
             <FindingList own={findingsAbout(inspected, currentFindings())} findings={currentFindings()} />
           </div>
           <EventList objects={objectsOf(inspected)} />
         </>
       ) : (
-        <Tabs key={selection} snapshot={snapshot} inspected={inspected} />
+        <Tabs key={selection} selection={selection} snapshot={snapshot} inspected={inspected} />
       )}
     </div>
   );
@@ -122,7 +119,8 @@ const TAB_LABELS: Record<InspectorTab, string> = { facts: t`Details`, why: t`Why
 const objectTabs: readonly InspectorTab[] = ['facts', 'why', 'events', 'json'];
 const eventTabs: readonly InspectorTab[] = ['why', 'facts'];
 
-function Tabs({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
+/** The actions come after the tabs, which so keep their place. On Why, they follow the answer, which needs the room. */
+function Tabs({ selection, snapshot, inspected }: { selection: ObjectRef; snapshot: Snapshot; inspected: Inspected }) {
   // Objects share one remembered tab. An event always opens on Why.
   const isEvent = inspected.kind === 'event';
   const objectTab = useSidePanel((state) => state.inspectorTab);
@@ -146,6 +144,7 @@ function Tabs({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspecte
         active={active}
         onChange={open}
       />
+      {!isEvent && active !== 'why' && <ActionButtons reference={selection} className="px-4 pt-2.5" />}
       <div
         key={`${active} ${chosenQuestion}`}
         id="inspector-tab"
@@ -162,6 +161,7 @@ function Tabs({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspecte
           </Details>
         )}
         {active === 'why' && <Why inspected={inspected} known={questionState} asked={chosenQuestion} onAsk={ask} />}
+        {!isEvent && active === 'why' && <ActionButtons reference={selection} className="pt-3" />}
         {active === 'events' &&
           (inspected.kind === 'swarm' ? <EventList lane="raft" /> : <EventList objects={objectsOf(inspected)} />)}
         {active === 'json' && <JsonView request={jsonRequest(snapshot, inspected)} />}

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { checkText } from '../../../cli/compose/check-text.ts';
+import { explanationOfProblem } from './problem-text.ts';
+
+const context = { workingDirectory: '/', lookup: () => undefined, readFile: () => ({ ok: false }), warn: () => {} };
+
+test.each([
+  ['services:\n  web:\n\timage: nginx\n', /Line 3.*tab/],
+  ['services:\n  web:\n    image: nginx\n    replicas: 2\n', /Its place is `services\.NAME\.deploy\.replicas`/],
+  ['services:\n  web:\n    image: nginx\n    secrets: [none]\n', /^$/],
+])('explains the error in %j', (text, says) => {
+  expect(checkText('stack.yml', text, context).map(explanationOfProblem)).toEqual([expect.stringMatching(says)]);
+});
