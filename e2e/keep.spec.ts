@@ -22,6 +22,7 @@ async function openAsStudent(browser: Browser, link: string): Promise<LessonColu
 
 /** Presses each button of the step, and lets time pass until it is done. */
 async function playStep(swarm: SwarmPage, region: Locator): Promise<void> {
+  await expect(region.getByRole('button', { name: 'Restore the cluster' })).toBeEnabled({ timeout: 60_000 });
   for (const move of await region.locator('[data-move]').all()) {
     await move.click();
     while (await move.isDisabled()) await swarm.advance(1);

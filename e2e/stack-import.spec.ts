@@ -162,6 +162,7 @@ test('the Share dialog offers only the link that its checkbox describes @long', 
   await page.getByRole('button', { name: /^Import/ }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
   for (const service of ['web', 'api', 'db']) await deployed(swarm, `shop_${service}`, 1);
+  await page.evaluate(() => window.swarmscope.time.pause());
   await page.getByRole('button', { name: 'Share this moment' }).click();
   const dialog = page.getByRole('dialog', { name: 'Share' });
   const link = dialog.getByRole('textbox', { name: 'Link to this cluster' });
