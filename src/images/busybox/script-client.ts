@@ -9,6 +9,7 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { clientNamed } from '../../lib/clients/catalogue.ts';
 import type { Client, ClientIo } from '../../lib/clients/client.ts';
 import { parseUrl } from '../../lib/clients/http.ts';
+import { IPV6_NOTE } from '../../protocol/check-mismatch.ts';
 import { mayBeAdded, recordPackages } from '../catalogue/image-tools.ts';
 import { knownBaseOf } from '../catalogue/known-base.ts';
 import { readFile } from './file-commands.ts';
@@ -67,7 +68,7 @@ function clientIo(
     nowMs: context.now / 1000,
     user: context.config.user,
     briefConnections: context.earlier.includes('briefConnections'),
-    prefersIpv6: running.name === 'wget' && hasAlpineWget(context),
+    ipv6Note: running.name === 'wget' && hasAlpineWget(context) ? IPV6_NOTE : undefined,
     facts: { interfaces, nameserver, listening },
     stdin,
     isTerminal: false,

@@ -10,9 +10,9 @@ import type { ServiceFacts, WiredCall, Wiring } from '../../engine/runtime/wirin
 import type { ContainerSpec } from '../../engine/store/objects.ts';
 import { cached } from '../../lib/cached.ts';
 import { switchLabel } from '../../protocol/inferred-call.ts';
+import { type Address, addressesInFile, type Mention, mentionsOf } from '../servers/mentions.ts';
 import { proxiedPorts } from '../servers/own-ports.ts';
 import { localCalls } from './local-calls.ts';
-import { type Address, addressesInFile, type Mention, mentionsOf } from './mentions.ts';
 import { definedBehaviour, type Server, serverOf, stackOf, usualPort } from './servers.ts';
 
 /** DNS, syslog, Jaeger's agent, StatsD and GELF. Nobody waits for an answer. */

@@ -7,7 +7,7 @@
 import { NOT_HTTP } from '../../docker/behaviour/settings.ts';
 import type { ServiceFacts, WiredCall } from '../../engine/runtime/wiring.ts';
 import { switchLabel } from '../../protocol/inferred-call.ts';
-import { localMentionsOf, type Mention } from './mentions.ts';
+import { localMentionsOf, type Mention } from '../servers/mentions.ts';
 import { type Server, usualPort } from './servers.ts';
 
 const DATABASE = /(^|[^a-z])(db|database|datasource|sql)([^a-z]|$)/i;

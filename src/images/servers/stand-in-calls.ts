@@ -11,9 +11,9 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import type { FlowResult, IncomingRequest } from '../../engine/runtime/sockets.ts';
 import type { WiredCall, Wiring } from '../../engine/runtime/wiring.ts';
 import { loginLine } from '../../lib/clients/psql.ts';
-import { loginBeside } from '../inference/mentions.ts';
 import { callDependency, callersOf, failureOf, identityOf } from './dependency-calls.ts';
 import { jsonObject } from './http-server.ts';
+import { loginBeside } from './mentions.ts';
 
 /** The service that a request is meant for, and the roots of its trees. A proxy may lead it to a further root. */
 const ROUTE = 'Swarmscope-Route';

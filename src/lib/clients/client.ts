@@ -25,8 +25,8 @@ export interface ClientIo {
   readonly user?: string;
   /** True while a recorded past is replayed in which `ab -k` kept no connection. */
   readonly briefConnections?: boolean | undefined;
-  /** The client takes `localhost` for `::1`, and tries no other address. */
-  readonly prefersIpv6?: boolean;
+  /** Set if the client takes `localhost` for `::1`, and tries no other address. It is printed if that fails. */
+  readonly ipv6Note?: string | undefined;
   readonly facts: HostNetworkInfo;
   /** All of standard input; empty if nothing was given. */
   readonly stdin: string;

@@ -4,7 +4,6 @@
  * retry.
  */
 
-import { IPV6_NOTE } from '../../protocol/check-mismatch.ts';
 import type { AnsweredCall, CallRequest, FailedCall, TlsHello } from '../../protocol/network-call.ts';
 import { isIpv4 } from '../subnets.ts';
 import { formatDate } from '../text/date-format.ts';
@@ -125,9 +124,9 @@ function sendRequest(io: ClientIo, state: WgetState): void {
   const { url, spider, body, timeoutMs, redirects } = state;
   // Simplified: there is no IPv6, so only a server that has asked for IPv4 alone, as a Node.js program can, refuses `::1`.
   const refusesIpv6 = io.facts.listening.some(({ port, isIpv4Only }) => port === url.port && isIpv4Only);
-  if (io.prefersIpv6 && url.host === 'localhost' && refusesIpv6) {
+  if (io.ipv6Note && url.host === 'localhost' && refusesIpv6) {
     log(io, state, `Connecting to ${url.authority} ([::1]:${url.port})\n`);
-    return void exitWithError(io, `wget: can't connect to remote host: Connection refused\n${IPV6_NOTE}`, 1);
+    return void exitWithError(io, `wget: can't connect to remote host: Connection refused\n${io.ipv6Note}`, 1);
   }
   const { Host: host = url.authority, ...headers } = state.headers;
   const tls = url.scheme === 'https' && { tls: tlsHelloOf(io, state) };

@@ -1,6 +1,6 @@
 /**
  * Finds the network addresses that a container's variables, arguments and configuration files mention, from which
- * `infer-wiring.ts` guesses which services call which. `DB_HOST=db` with `DB_PORT=5432` mentions `db:5432`. Whether a
+ * `inference/infer-wiring.ts` guesses which services call which. `DB_HOST=db` with `DB_PORT=5432` mentions `db:5432`. Whether a
  * service has such a name is not checked here.
  */
 import type { ContainerSpec } from '../../engine/store/objects.ts';
