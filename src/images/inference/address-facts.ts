@@ -1,7 +1,7 @@
 /** Tells the diagnosis which variable holds an address, and which service a call to `localhost` may have meant. */
 import { NOT_HTTP } from '../../docker/behaviour/settings.ts';
 import type { ImageLibrary } from '../../engine/runtime/image-library.ts';
-import { localMentionsOf, mentionsOf } from './mentions.ts';
+import { localMentionsOf, mentionsOf } from '../servers/mentions.ts';
 import { usualPort } from './servers.ts';
 
 const WEB_PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 };
