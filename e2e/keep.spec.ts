@@ -22,10 +22,14 @@ async function openAsStudent(browser: Browser, link: string): Promise<LessonColu
 
 /** Presses each button of the step, and lets time pass until it is done. */
 async function playStep(swarm: SwarmPage, region: Locator): Promise<void> {
-  await expect(region.getByRole('button', { name: 'Restore the cluster' })).toBeEnabled({ timeout: 60_000 });
   for (const move of await region.locator('[data-move]').all()) {
     await move.click();
-    while (await move.isDisabled()) await swarm.advance(1);
+    const isDone = async (): Promise<boolean> => {
+      if (await move.isEnabled()) return move.locator('.lucide-check').isVisible();
+      await swarm.advance(1);
+      return false;
+    };
+    await expect.poll(isDone, { timeout: 120_000, intervals: [50] }).toBe(true);
   }
 }
 
