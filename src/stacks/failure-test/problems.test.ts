@@ -375,9 +375,12 @@ testEvery(5, [
 const blog = shared('blog-calls-itself');
 
 testEvery(4, [
-  [/log says.*for user/, blog.replace('localhost', 'db').replace('DB_PASSWORD: example', 'DB_PASSWORD: hunter2')],
+  [
+    /WORDPRESS_DB_PASSWORD.*differs/,
+    blog.replace('localhost', 'db').replace('DB_PASSWORD: example', 'DB_PASSWORD: hunter2'),
+  ],
   [/WORDPRESS_DB_HOST.*localhost/, blog.replace('localhost', '"127.0.0.1:3306"')],
-  [/Unknown database/, blog.replace('localhost', 'db, WORDPRESS_DB_NAME: other')],
+  [/WORDPRESS_DB_NAME.*does not match/, blog.replace('localhost', 'db, WORDPRESS_DB_NAME: other')],
   [/127\.0\.0\.1:3000/, file({ web: { ...slowNginx, volumes: ['./web.conf:/etc/nginx/conf.d/default.conf'] } })],
 ])('names the cause of a server error: %s', async (cause, text) => {
   const files = { 's.yml': text, 'web.conf': 'server { listen 80; location / { proxy_pass http://localhost:3000; } }' };
