@@ -39,5 +39,5 @@ function pageWith(path: string, ...parts: Part[]): GeneratedFile {
 export const generate = (): GeneratedFile[] => [
   pageWith('docs/course.md', table('Lessons and tests, in order', lessons)),
   pageWith('docs/your-stack.md', list('- Errors', problems('error')), list('- Risks', problems('risk'))),
-  pageWith('docs/images.md', list('a wrong target port is refused', standIns), list('keep their data', stores)),
+  pageWith('docs/images.md', list('or check port is refused', standIns), list('keep their data', stores)),
 ];
