@@ -221,7 +221,7 @@ export function explainRefusal(
     case 'local-network':
       return explain(
         t`${name} exists only on ${node}, but a service needs an overlay network.`,
-        t`Remove ${name}, and create it again with \`-d overlay\`. In a stack file, set its driver to overlay instead.`,
+        t`Run \`docker network rm ${name}\`. Then create it with \`-d overlay\`, or deploy again with \`driver: overlay\` in the stack file.`,
         'docker network ls',
         node,
       );

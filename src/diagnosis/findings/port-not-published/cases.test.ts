@@ -12,7 +12,7 @@ testSentences([
   {
     name: 'the port of the container was dialled',
     moves: [docker('service create -q --name db -p 7000:6379 redis'), curl('node2:6379')],
-    says: /^node2 refused.* db publishes its port 6379 as 7000/,
+    says: /^node2 refused.* db publishes its port 6379 as 7000, since the port to call comes first/,
   },
   {
     name: 'a container on another node publishes it',

@@ -14,7 +14,7 @@ export const words: FindingTextBuilder<'port-not-published'> = ({
     cause: elsewhere
       ? t`A container publishes that port only on its own node, ${elsewhere}.`
       : inner
-        ? t`${service} publishes its port ${port} as ${published}.`
+        ? t`${service} publishes its port ${port} as ${published}, since the port to call comes first in the pair.`
         : t`A service or container gets requests from outside only while it runs, and with ${option}.`,
     command: '',
   };

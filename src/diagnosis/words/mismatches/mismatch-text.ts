@@ -51,7 +51,10 @@ function explainName({ meant, known, ...mismatch }: NameMismatch): Explanation {
       return { cause: t`Did you mean ${similar}?`, remedy: rename };
     }
     case 'network':
-      return { cause: t`That name is unknown on the caller's networks, because ${name} is on none of them.`, remedy };
+      return {
+        cause: t`That name is unknown on the caller's networks, because ${name} is on none of them.`,
+        remedy: t`Put both on one overlay network: list it under \`networks\` of each service in the stack file, or attach it with \`docker service update --network-add\`.`,
+      };
     case undefined:
       return {
         cause: names
