@@ -6,7 +6,7 @@ testSentences([
     name: 'an update that moves the port has replaced its last task',
     moves: [docker('service update -d --publish-rm 80 --publish-add 8080:80 web'), 'wait 24'],
     says: /All tasks of web are replaced/,
-    never: /Some reach an old task/,
+    never: /started before that port was published/,
   },
   {
     name: 'an update also adds replicas',
