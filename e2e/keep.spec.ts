@@ -24,12 +24,9 @@ async function openAsStudent(browser: Browser, link: string): Promise<LessonColu
 async function playStep(swarm: SwarmPage, region: Locator): Promise<void> {
   for (const move of await region.locator('[data-move]').all()) {
     await move.click();
-    const isDone = async (): Promise<boolean> => {
-      if (await move.isEnabled()) return move.locator('.lucide-check').isVisible();
-      await swarm.advance(1);
-      return false;
-    };
-    await expect.poll(isDone, { timeout: 120_000, intervals: [50] }).toBe(true);
+    // Time that passed before the line has begun would make the recording miss it.
+    await expect(move.and(region.locator('[aria-busy=true], :has(.lucide-check)'))).toBeVisible({ timeout: 60_000 });
+    while (await move.isDisabled()) await swarm.advance(1);
   }
 }
 
