@@ -56,7 +56,7 @@ class Scope {
     const hasFailed = (this.errors.length > 0 || this.hasFailedChild) && !todo;
     const indent = '  '.repeat(Math.max(0, this.ancestors.length - 1));
     output.log(
-      `${indent}${skip ? '﹣' : hasFailed ? '✖' : '✔'} ${this.name}${skip ? ' # SKIP' : todo ? ' # TODO' : ''}`,
+      `${indent}${skip ? '\ufe63' : hasFailed ? '✖' : '✔'} ${this.name}${skip ? ' # SKIP' : todo ? ' # TODO' : ''}`,
     );
     for (const error of this.errors) output.log(inspect(error).replace(/^/gm, `${indent}  `));
     if (!hasFailed) return;
