@@ -9,7 +9,7 @@ export const PLAIN_FIELDS = setOf(`
   hosts services publish previousSpec outdated spec reached status failure entries folder
   kind is for host hash lens view world profile example mode address architecture availability nodeId exports
   resources slot state method path paths source volume part device protocol serverName key ref about on off setting only
-  service serviceId container role machine stack form dependsOn ignored addresses differences directory images
+  service serviceId container role machine stack form dependsOn containerName ignored addresses differences directory images
   stackFiles ownFiles undecoded stackName options sharedPaths sharedVolumes fileServers logPlugins volumePlugins
   version dockerfile force tail since until stdout stderr stream follow timestamps details all size signal condition
   platform rm forcerm nocache pull q quiet networkmode pause rollback registryAuthFrom insertDefaults verbose scope
