@@ -15,6 +15,7 @@ export const PLAIN_FIELDS = setOf(`
   platform rm forcerm nocache pull q quiet networkmode pause rollback registryAuthFrom insertDefaults verbose scope
   rotateWorkerToken rotateManagerToken rotateManagerUnlockKey noOverwriteDirNonDir copyUIDGID noprune logs v h w
   limit digests manifests type detachKeys one-shot shared-size serveraddress time earlier keptId withheld
+  mismatch of types given wanted counterpart repair
 
   Spec PreviousSpec TaskTemplate ContainerSpec HostConfig NetworkingConfig Config Mounts BindOptions VolumeOptions
   TmpfsOptions ImageOptions DriverConfig Driver LogDriver LogConfig Healthcheck HealthCheck Secrets Configs File
