@@ -3,6 +3,9 @@ import { isScalar, isSeq, type ParsedNode } from 'yaml';
 import type { FileMismatch } from '../../protocol/mismatch.ts';
 import { NO_BREAK_SPACE, type SlipPattern, TAB_INDENTATION, withoutTabs } from './slips.ts';
 
+/** The values of these keys are nobody's secret. A repair is recorded, so it leaves with a shared cluster. */
+const SETTING = /^(version|cpus|memory|restart|user|uid|gid)$/;
+
 /** `line` is the one that is blamed, counted from 1, and `lines` are the whole changed file. */
 export interface Proposal {
   repair: NonNullable<FileMismatch['repair']>;
@@ -101,7 +104,9 @@ export function valueRepairs(text: string, node: ParsedNode, line: number, owner
     ...(bare && key ? [propose('unquote', bare, true)] : []),
     // In quotes, a number of bytes would load, but no container runs with so little.
     ...(isNumber && key === 'memory' ? [propose('rewrite', `${source}M`, true)] : []),
-    ...(/^[\w.]+$/.test(source) ? [propose('quote', `"${source}"`, true)] : []),
+    ...(/^[\w.]+$/.test(source)
+      ? [propose('quote', `"${source}"`, SETTING.test(owner) || typeof node.value === 'boolean')]
+      : []),
     ...(isNumber && key ? [propose('rewrite', `${source}s`, true)] : []),
     ...(source === '' || source.startsWith('-') ? [] : [propose('add-dashes', isOnOwnLine ? dashed : `[${source}]`)]),
   ];

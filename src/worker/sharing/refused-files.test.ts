@@ -14,6 +14,7 @@ test('a cluster in which stack files were refused is shared without their values
     'environment:\n      A:hermelin',
     'environment:\n      A: true',
     'command=hermelin',
+    'command: 8675309',
     'command: [hermelin',
     'deploy:\n      replicas: "2"',
   ];
@@ -24,6 +25,6 @@ test('a cluster in which stack files were refused is shared without their values
   await call({ call: 'run', host: 'node1', command: 'docker run busybox "hermelin now"' });
   const { file } = await call({ call: 'share' });
   expect(file).toContain('"mismatch"');
-  expect(file).not.toContain('hermelin');
+  expect(file).not.toMatch(/hermelin|8675309/);
   expect((await connect()({ call: 'open', moment: { file } })).failure).toBeNull();
 });
