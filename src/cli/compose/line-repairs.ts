@@ -105,7 +105,7 @@ export function valueRepairs(text: string, node: ParsedNode, line: number, owner
     // In quotes, a number of bytes would load, but no container runs with so little.
     ...(isNumber && key === 'memory' ? [propose('rewrite', `${source}M`, true)] : []),
     ...(/^[\w.]+$/.test(source)
-      ? [propose('quote', `"${source}"`, SETTING.test(owner) || typeof node.value === 'boolean')]
+      ? [propose('quote', `"${source}"`, SETTING.test(owner) || /^(true|false)$/i.test(source))]
       : []),
     ...(isNumber && key ? [propose('rewrite', `${source}s`, true)] : []),
     ...(source === '' || source.startsWith('-') ? [] : [propose('add-dashes', isOnOwnLine ? dashed : `[${source}]`)]),
