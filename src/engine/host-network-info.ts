@@ -1,4 +1,4 @@
-/** What a host's own tools see of its network: its cards, the ports that it forwards, and its sockets. */
+/** Describes a host's network to its own tools: interfaces, forwarded ports and sockets. */
 
 import type { HostNetworkInfo, InterfaceInfo, PortForward } from '../protocol/network-call.ts';
 import { GOSSIP_PORT, MANAGER_PORT } from '../protocol/swarm-ports.ts';

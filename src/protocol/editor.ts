@@ -36,7 +36,7 @@ export interface EditorProblem {
   /** An error prevents deploying the stack. A warning marks something that is ignored. */
   severity: 'error' | 'warning';
   message: string;
-  /** What is wrong with the line, as a refused deployment reports it. */
+  /** The line's error, as a refused deployment reports it. */
   mismatch?: FileMismatch;
   misfit?: Misfit;
 }

@@ -1,4 +1,4 @@
-/** What `--help` says about one word of a command line or one key of a stack file. */
+/** The help text for one word of a command line or one key of a stack file. */
 import type { TextRange } from './line-repair.ts';
 
 export interface WordHelp {

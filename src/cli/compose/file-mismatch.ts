@@ -21,7 +21,7 @@ const WRONG_TYPE = /^(\S+) (?:must be a |Invalid type\. Expected: \[?)(\w+)/;
 const PAIR_LIST = /^\s*(environment|labels|args|sysctls|extra_hosts|x-[\w-]*):/;
 const UNKNOWN_KEY = /^(\S+) Additional property (.+) is not allowed$/;
 
-/** What a stack file has in place of Compose's keys, by their section. */
+/** The stack file's equivalents of Compose-only keys, by section. */
 const COUNTERPARTS: ReadonlyMap<string, string> = new Map([
   ...['cpus', 'cpu_quota', 'cpu_shares'].map((key) => [`services ${key}`, 'deploy.resources.limits.cpus'] as const),
   ['services mem_limit', 'deploy.resources.limits.memory'],

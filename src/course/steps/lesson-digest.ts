@@ -1,4 +1,4 @@
-/** What the page needs to know of a course's lesson without having it. */
+/** A summary of a course lesson, which the page uses before the lesson has loaded. */
 import { type LessonSummary, lazySummary } from '../format/markdown/read-summary.ts';
 import { patternsIn } from './fading.ts';
 import { termsOfFile } from './introductions.ts';

@@ -122,7 +122,7 @@ export interface ConnectOptions {
   readonly rule?: string | undefined;
 }
 
-/** What a server knows about a login that it refuses. The values are only compared, and not kept. */
+/** The details of a refused login. The values are only compared, and not kept. */
 export interface LoginRefusal {
   readonly part: LoginMismatch['part'];
   readonly given: string;

@@ -81,7 +81,7 @@ class BuildStep {
   private readonly shellName: string;
   private readonly output: StepOutcome['output'][number][] = [];
   private readonly assumed = new Set<string>();
-  /** What a real build may do differently, besides the commands that are `assumed`. */
+  /** Possible differences from a real build, besides the commands that are `assumed`. */
   private readonly notes = new Set<string>();
   /** The commands so far, including the current one. */
   private readonly started: string[] = [];

@@ -111,7 +111,7 @@ function alternativesFor(problem: ProblemId, one: Patient): Option[][] {
       ];
     case 'dead-route':
     case 'stale-address':
-      // No health check mends a form.
+      // A health check cannot fix a failing form.
       return one.baseline.writes.some(hasFailed) ? [] : [[...usual, checkOfPage(one)]];
     case 'update-loses-requests':
       return [smoothUpdates(one)];
