@@ -8,6 +8,7 @@ import { baseName } from '../catalogue/image-tools.ts';
 import { originOf } from '../catalogue/metadata.ts';
 import { PACKAGES } from './bridge.ts';
 import { type NodeCommand, nodeCommandOf, type Plan, type PlanStep, simpleCommandsOf } from './command-line.ts';
+import { filesMeantBy, importsOf } from './imports.ts';
 import { mayExist } from './missing-files.ts';
 import { installationOf, installedVersion, manifestIn, type Place, textsOf } from './packages.ts';
 import { lacksProgram, mayHavePackagePrograms, mountsProject, unknownNpmCommand } from './start-errors.ts';
@@ -21,9 +22,6 @@ const NPM_SCRIPT =
 const YARN_COMMAND =
   /^(audit|autoclean|bin|cache|check|config|info|init|link|list|pack|remove|set|upgrade|workspaces?)$/;
 const OTHER_FOLDER = /^(--prefix|--workspace|--cwd|-w)/;
-const TYPE_IMPORT = /^[ \t]*(import|export) type\b[^'";]*['"].*/gm;
-const IMPORT = /(?:\brequire\s*\(|\bimport(?:\s*\()?|\bfrom)\s*(['"`])([^'"`\s]+)\1/g;
-const COMMENT = /^[ \t]*\/\/.*|^[ \t]*\/\*[\s\S]*?(?:\*\/|(?![\s\S]))/gm;
 /** Loading these has no effect that a program could notice, so all processes can share it. */
 const PRELOADED = /^((node:)?http|express|pg|mysql2(\/promise)?|redis|ioredis)$/;
 /** Ends scripts that call each other. */
@@ -178,8 +176,7 @@ function obstacleTo(place: Place, { main, options, modules }: NodeCommand): Stan
       continue;
     }
     const path = files.resolve(specifier.startsWith('/') ? specifier : `${folder}/${specifier}`);
-    const entry = textsOf(manifestIn(files, path)).main ?? 'index.js';
-    const candidates = [path, `${path}.js`, `${path}.json`, `${path}/${entry}`, `${path}/${entry}.js`];
+    const candidates = filesMeantBy(path, textsOf(manifestIn(files, path)).main);
     const file = candidates.find((candidate) => files.read(candidate) !== null);
     if (!file && mayExist(place, path)) return { is: 'missing-file', file: path };
     if (!file || seen.has(files.resolve(file))) continue;
@@ -192,6 +189,3 @@ function obstacleTo(place: Place, { main, options, modules }: NodeCommand): Stan
 
 /** Beginners install these, but Node.js prefers its own. */
 const SHADOWED = /^(crypto|events|fs|https?|os|path|querystring|url|util)$/;
-
-const importsOf = (source: string): string[] =>
-  Array.from(source.replace(COMMENT, '').replace(TYPE_IMPORT, '').matchAll(IMPORT), (match) => match[2]!);

@@ -46,22 +46,25 @@ export type FindOccurrences<Value> = (text: string) => Span<Value>[];
 /** For files and requests, which hold a value whole. `values` has the value of each spelling. */
 export function wholeOccurrences<Value>(values: ReadonlyMap<string, Value>): FindOccurrences<Value> {
   const whole = wholeValues(values);
-  return (text) => spansOf(text, values, [whole]);
+  return (text) => spansOf(text, values, whole);
 }
 
 /** For what programs print: there a value may be in another case, wrapped, or cut off. */
 export function printedOccurrences<Value>(given: ReadonlyMap<string, Value>): FindOccurrences<Value> {
   const values = new Map([...given].map(([spelling, value]) => [lowerCase(spelling), value]));
-  const finders = [wholeValues(values), pieces([...values.keys()]), cutValues([...values.keys()])];
-  return (text) => spansOf(lowerCase(text), values, finders);
+  const [whole, piece, cut] = [wholeValues(values), pieces([...values.keys()]), cutValues([...values.keys()])];
+  const find: Finder = (text, at) => whole(text, at) ?? piece(text, at) ?? cut(text, at);
+  return (text) => spansOf(lowerCase(text), values, find);
 }
 
-function spansOf<Value>(text: string, values: ReadonlyMap<string, Value>, finders: readonly Finder[]): Span<Value>[] {
+function spansOf<Value>(text: string, values: ReadonlyMap<string, Value>, find: Finder): Span<Value>[] {
   const spans: Span<Value>[] = [];
   if (values.size === 0) return spans;
-  for (let at = 0; at < text.length; at = Math.max(at + 1, spans.at(-1)?.to ?? 0)) {
-    const match = finders.reduce<Match | null>((found, find) => found ?? find(text, at), null);
-    if (match) spans.push({ from: match[0], to: match[1], value: values.get(match[2])! });
+  for (let at = 0; at < text.length; at++) {
+    const match = find(text, at);
+    if (!match) continue;
+    spans.push({ from: match[0], to: match[1], value: values.get(match[2])! });
+    at = Math.max(at, match[1] - 1);
   }
   return spans;
 }

@@ -98,7 +98,8 @@ async function neededFor(
       needed,
       platform,
     );
-  return needed;
+  // An imported source may be one that leaves by itself.
+  return needed.filter((value) => values.found.has(value));
 }
 
 export function valuesWrittenIn(written: unknown): SharedItem[] {

@@ -10,6 +10,7 @@ import type { SavedRun } from '../../sandbox/saved/saved-session.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import { type RecordedInput, Replayer } from '../../sandbox/simulation/recording.ts';
 import { restoreWorld, type World, type WorldCheckpoint } from '../../sandbox/simulation/world.ts';
+import { importedSources } from './imported-sources.ts';
 import { neededValues } from './needed-values.ts';
 
 /** The effect of the last command may still be to come, so two runs are compared this many microseconds later. */
@@ -42,26 +43,38 @@ export async function neededIn(
   platform: SandboxPlatform,
 ): Promise<string[]> {
   const replays = new Replays(masked, platform);
-  const needed = [...known];
+  const withImports = importedSources([masked.start, ...masked.run.inputs.filter(({ kind }) => kind === 'request')]);
+  let needed = new Set(known);
   /** The suspects of earlier rounds. Those that were not needed then are tried last. */
   const suspected = new Set<string>();
-  for (;;) {
-    const strayed = await replays.play(new Set(needed), Infinity);
-    if (strayed === null) return needed;
-    const isEnough = async (included: ReadonlySet<string>): Promise<boolean> =>
-      (await replays.play(included, strayed)) === null;
+  let strayed = await replays.play(needed, Infinity);
+  while (strayed !== null) {
+    const limit = strayed;
+    const isEnough = async (included: Iterable<string>): Promise<boolean> =>
+      (await replays.play(withImports(included), limit)) === null;
     const latest = replays
-      .valuesBefore(strayed)
-      .filter((value) => !needed.includes(value))
+      .valuesBefore(limit)
+      .filter((value) => !needed.has(value))
       .reverse();
     const rankOf = (value: string): number => (suspected.has(value) ? 2 : 0) + (masked.isLikely(value) ? 0 : 1);
-    const suspects = latest.toSorted((a, b) => rankOf(a) - rankOf(b));
+    // The file that a program starts with imports the most.
+    const reach = new Map(latest.map((value) => [value, withImports([value]).size]));
+    const suspects = latest.toSorted((a, b) => rankOf(a) - rankOf(b) || reach.get(b)! - reach.get(a)!);
     for (const value of suspects) suspected.add(value);
-    let count = 1;
-    for (; !(await isEnough(new Set([...needed, ...suspects.slice(0, count)]))); count *= 2)
-      if (count >= suspects.length) return needed;
-    needed.push(...(await neededValues(suspects.slice(0, count), isEnough, [...needed])));
+    // The first suspect is often the one, so its try goes on to the next stray.
+    let found = suspects.slice(0, 1);
+    strayed = await replays.play(withImports([...needed, ...found]), Infinity);
+    if (strayed !== null && strayed <= limit) {
+      do {
+        if (found.length >= suspects.length) return [...needed];
+        found = suspects.slice(0, 2 * found.length);
+      } while (!(await isEnough([...needed, ...found])));
+      found = await neededValues(found, isEnough, [...needed]);
+      strayed = await replays.play(withImports([...needed, ...found]), Infinity);
+    }
+    needed = withImports([...needed, ...found]);
   }
+  return [...needed];
 }
 
 /** A checkpoint before the input at `index`. `key` says what the start and the inputs before it were. */

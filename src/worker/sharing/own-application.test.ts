@@ -29,6 +29,29 @@ test.each([[[]], [['docker login -u me -p otter', 'docker push me/app']]])(
   },
 );
 
+test('the sources that an application imports are needed, and those that it only might are not', async () => {
+  const { port, swarm } = await open();
+  for (const line of [
+    ...APPLICATION.slice(0, -1),
+    `mkdir lib; echo 'const { b } = require("../b.js")' > lib/index.js; echo 'exports.b = 1' > b.js`,
+    `for name in old live lazy; do echo "exports.key = 'the key of $name'" > $name.js; done`,
+    `printf '%s\\n' 'require("./lib")' '// require("./old")' 'const live = process.env.LIVE && require("./live")' >> app.js`,
+    `printf '%s\\n' 'function later() {' '  require("./lazy")' '}' >> app.js`,
+    'docker build -t me/app .',
+    'docker service create --name app -p 81:3000 me/app',
+  ])
+    expect((await swarm.run('node1', line)).exit, line).toBe(0);
+  const { needed, file } = await port.call<'share'>({ ...share, privateValues: 'needed' });
+  expect(needed!.map((path) => path.replace('app/', '')).toSorted()).toEqual([
+    'Dockerfile',
+    'app.js',
+    'b.js',
+    'lib/index.js',
+  ]);
+  expect(file).not.toContain('the key of');
+  expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
+});
+
 test('each value is listed under a name that says where it was used', async () => {
   const { port, swarm } = await open();
   for (const line of [

@@ -41,8 +41,7 @@ async function* timesOf(size: number): AsyncGenerator<[string, number]> {
     'A join': () => stack.run(`${PSQL} -c '${REPORT}'`),
     'Post notes': () => stack.run(`for i in $(seq ${20 * size}); do curl -fsS -d text=note$i node2:8080; done`),
     'The checklist': () => stack.check(),
-    // The larger application has hundreds of needed values, and finding them takes minutes.
-    ...(size === 1 && { Share: () => stack.port.call({ call: 'share', view: '' }) }),
+    Share: () => stack.port.call({ call: 'share', view: '' }),
     async 'Share with all private values'() {
       ({ link } = await stack.port.call<'share'>({ call: 'share', view: '', privateValues: true }));
     },
