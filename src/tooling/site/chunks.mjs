@@ -57,7 +57,7 @@ export const initialChunks = [
 export const LESSON = ['src/ui/player/play/lesson-activity.ts', 'src/ui/app/lesson-column.tsx'];
 /** Followed by its id, this names the module of a course's lesson. */
 export const LESSON_MODULE = 'course:lessons/';
-const TERMINAL = ['src/ui/features/terminal/terminal-body.tsx', 'src/ui/features/terminal/xterm-view.ts'];
+export const TERMINAL = ['src/ui/features/terminal/terminal-body.tsx', 'src/ui/features/terminal/xterm-view.ts'];
 export const TALK = ['src/ui/features/presenting/presenter.tsx', 'src/ui/features/presenting/scene-band.tsx'];
 const SHEET = ['src/ui/player/sheet/sheet-activity.ts', 'src/ui/app/sheet-column.tsx'];
 /** Every visit loads these right after its first paint. */

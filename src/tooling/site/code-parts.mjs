@@ -1,11 +1,16 @@
 // Finds the built files of the parts that `ui/app/early-downloads.ts` downloads ahead of their use.
-import { LESSON, LESSON_MODULE, PAGE, TALK } from './chunks.mjs';
+import { LESSON, LESSON_MODULE, PAGE, TALK, TERMINAL } from './chunks.mjs';
 
 /** @typedef {import('rolldown').OutputBundle} Bundle */
 /** @typedef {Record<string, string[]>} Parts */
 
 /** Each part consists of these sources and their static imports. The others build on the first. */
-const PAGE_PARTS = { page: [PAGE], lesson: LESSON, talk: [...TALK, 'src/ui/app/presentation.tsx'] };
+const PAGE_PARTS = {
+  page: [PAGE],
+  lesson: LESSON,
+  talk: [...TALK, 'src/ui/app/presentation.tsx'],
+  terminal: TERMINAL,
+};
 const WORKER_PARTS = {
   engine: ['src/worker/worker-session.ts'],
   programs: ['src/images/further-programs.ts'],

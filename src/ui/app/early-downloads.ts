@@ -6,11 +6,14 @@
 import { activityInUrl } from '../state/activity/address.ts';
 
 /** The files of each part, from `tooling/site/code-parts.mjs`. */
-declare const CODE_PARTS: Record<'page' | 'lesson' | 'talk' | 'engine' | 'programs' | 'commands', string[]> & {
+declare const CODE_PARTS: Record<
+  'page' | 'lesson' | 'talk' | 'terminal' | 'engine' | 'programs' | 'commands',
+  string[]
+> & {
   lessons: Record<string, string>;
 };
 
-const { page, lesson, lessons, talk, engine, programs, commands } = CODE_PARTS;
+const { page, lesson, lessons, talk, terminal, engine, programs, commands } = CODE_PARTS;
 
 /** Also resolves after a failure, which the import of that file reports. */
 function download(rel: 'modulepreload' | 'prefetch', files: string[]): Promise<unknown> {
@@ -31,6 +34,7 @@ async function downloadInStages(): Promise<void> {
   if (isTalk) void download('modulepreload', talk);
   const first = [...engine, ...(isLesson || isTalk ? programs : [])];
   await download('prefetch', first);
+  void download('modulepreload', terminal);
   await download(
     'prefetch',
     commands.filter((file) => !first.includes(file)),
