@@ -166,7 +166,7 @@ test('screen reader mode announces a progress line only when it changes @long', 
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   await swarm.page.getByRole('button', { name: 'Screen reader mode' }).press('Enter');
-  const live = terminal.box.locator('[aria-live]:not([hidden])');
+  const live = terminal.box.locator('div[aria-live]:not([hidden])');
   await terminal.enter('docker service scale web=2');
   await swarm.advance(2);
   await expect(live).toContainText('to verify');
