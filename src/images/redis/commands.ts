@@ -30,8 +30,8 @@ interface Client {
   /** The commands since `MULTI`. One that is refused spoils them all. */
   queued?: (readonly string[])[];
   isSpoiled?: boolean;
-  /** The keys of `WATCH`, with their values as text. Simplified: a value that has changed back counts as unchanged. */
-  watched?: [key: string, text: string][];
+  /** The keys of `WATCH`, with their values as text. That is null once the key has been written. */
+  watched?: [key: string, text: string | null][];
   /** Each begins with `=` for a channel, or `*` for a pattern. */
   subscriptions?: string[];
 }
@@ -115,6 +115,18 @@ function finish(call: Call<RedisState>): Reply {
   state.blocked = state.blocked.filter((one) => one.connection !== connection);
   const note = replies.find((reply) => reply.startsWith('swarmscope'));
   return note ? { raw: `${note.split('\r\n')[0]}\r\n` } : replies.map((raw) => ({ raw }));
+}
+
+/** Returns the keys that a command assigns, even if they had that value before. */
+function assignedKeys(name: string, args: readonly string[]): readonly string[] {
+  if (name === 'MSET') return args.filter((_, index) => index % 2 === 0);
+  return /^(SET|P?SETEX|GETSET|HM?SET|LSET)$/.test(name) ? args.slice(0, 1) : [];
+}
+
+function touchWatched({ clients, values }: RedisState, assigned: readonly string[]): void {
+  for (const { watched = [] } of clients.values())
+    for (const entry of watched)
+      if (assigned.includes(entry[0]) || textOf(values[entry[0]]) !== entry[1]) entry[1] = null;
 }
 
 /** Simplified: there is one confirmation, however many channels the command names. */
@@ -231,6 +243,7 @@ export function runCommand(
     }
     if (access === 'writes') state.hasWritten = true;
     const reply = run({ context, state, connection, isHeld, name }, ...(args as [string]));
+    if (access === 'writes') touchWatched(state, reply === null ? [] : assignedKeys(name, args));
     return reply === undefined ? undefined : encoded(reply);
   } catch (error) {
     if (isQueued) client.isSpoiled = true;
