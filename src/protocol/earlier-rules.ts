@@ -55,7 +55,7 @@ const ENDED_IN = {
    * set of variables, and copied missing files from a stage. Every host reached a registry by its port alone, and
    * the background clients called it. MySQL had no lock, read the data of any release, and refused a login in
    * PostgreSQL's words. A database had every minor release. A server that was bound to the loopback answered on every
-   * address.
+   * address. Apt needed no `update`.
    */
   standInCode: 17,
   /** A real password hash accepted any password, and a container or service failed if its random name was taken. */

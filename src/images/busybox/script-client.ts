@@ -10,7 +10,8 @@ import { clientNamed } from '../../lib/clients/catalogue.ts';
 import type { Client, ClientIo } from '../../lib/clients/client.ts';
 import { parseUrl } from '../../lib/clients/http.ts';
 import { IPV6_NOTE } from '../../protocol/check-mismatch.ts';
-import { mayBeAdded, recordPackages } from '../catalogue/image-tools.ts';
+import { unlocatedPackages } from '../catalogue/apt-failures.ts';
+import { hasUsedPackages, mayBeAdded, recordPackages } from '../catalogue/image-tools.ts';
 import { knownBaseOf } from '../catalogue/known-base.ts';
 import { readFile } from './file-commands.ts';
 import { startReading } from './script-input.ts';
@@ -50,6 +51,15 @@ export function notifyClient(
   if (!running || running.done) return;
   const client = clientNamed(running.name);
   if (client) act(client, clientIo(childContext(context, state), state, running, ''), running.state);
+}
+
+function aptListsOf(context: ProgramContext): ClientIo['aptLists'] {
+  const { image, earlier } = context;
+  if (!image || earlier.includes('standInCode')) return undefined;
+  return {
+    fetched: () => recordPackages(context, []),
+    unlocated: (packages) => (hasUsedPackages(context) ? [] : unlocatedPackages(image, packages)),
+  };
 }
 
 /** GNU's wget, which a package brings, also tries the other addresses of a name. */
@@ -100,6 +110,7 @@ function clientIo(
       if (connection !== undefined) context.sockets.hangUp(connection);
     },
     installed: (packages) => recordPackages(context, packages),
+    aptLists: aptListsOf(context),
     lookUp: (token, name, dnsOnly) => context.sockets.resolve(token, name, dnsOnly),
     wait: (ms, token) => context.schedule(milliseconds(ms), `${CLIENT}${token}`),
     exit: (code) => {

@@ -1,6 +1,6 @@
 /**
- * Decides whether `apt-get install` certainly fails in a build: for lack of package lists, which the official images
- * delete, or because nobody answers its question.
+ * Decides whether `apt-get install` certainly fails: for lack of package lists, which the official images delete, or
+ * because nobody answers its question in a build.
  * Simplified: only well-known packages are judged, because one that the image already has needs neither.
  */
 
@@ -40,12 +40,9 @@ export function aptFailure(
   script: string,
   before: readonly string[],
 ): { text: string; code: number } | null {
-  const base = knownBaseOf(image);
-  if (!INSTALL.test(words.join(' ')) || (base !== 'debian' && base !== 'ubuntu')) return null;
-  const steps = (image.history ?? []).map(({ createdBy }) => createdBy);
-  const earlier = [...assumedCommands(image), ...before];
-  const [name, ...others] = words.filter((word) => lacksPackage(image, word, earlier));
-  if (name === undefined || steps.some((step) => /#\(nop\).* \/(etc|var\/lib)\/apt/.test(step))) return null;
+  const [name, ...others] = INSTALL.test(words.join(' ')) ? lackingPackages(image, words, before) : [];
+  if (name === undefined) return null;
+  const steps = stepsOf(image);
   if (!mayHaveLists(steps, before))
     return {
       text: `Reading package lists...\n${[name, ...others].map((one) => `E: Unable to locate package ${one}\n`).join('')}swarmscope: the image has no package lists. Write: RUN apt-get update && apt-get install -y ${[name, ...others].join(' ')}\n`,
@@ -60,6 +57,20 @@ export function aptFailure(
     text: 'Do you want to continue? [Y/n] Abort.\nswarmscope: nobody can answer during a build. Add -y after install.\n',
     code: 1,
   };
+}
+
+/** Returns the packages that apt cannot find in a new container of the image. */
+export const unlocatedPackages = (image: Image, names: readonly string[]): string[] =>
+  mayHaveLists(stepsOf(image), []) ? [] : lackingPackages(image, names, []);
+
+const stepsOf = ({ history = [] }: Image): string[] => history.map(({ createdBy }) => createdBy);
+
+function lackingPackages(image: Image, words: readonly string[], before: readonly string[]): string[] {
+  const base = knownBaseOf(image);
+  const hasOwnSettings = stepsOf(image).some((step) => /#\(nop\).* \/(etc|var\/lib)\/apt/.test(step));
+  if (hasOwnSettings || (base !== 'debian' && base !== 'ubuntu')) return [];
+  const earlier = [...assumedCommands(image), ...before];
+  return words.filter((word) => lacksPackage(image, word, earlier));
 }
 
 function lacksPackage(image: Image, name: string, earlier: readonly string[]): boolean {

@@ -131,6 +131,9 @@ export function recordPackages({ files }: ProgramContext, names: readonly string
   files.write(PACKAGES_FILE, names.map((name) => `${name}\n`).join(''), true);
 }
 
+/** Returns true if a package manager has run in the container, even if it has only fetched its lists. */
+export const hasUsedPackages = ({ files }: ProgramContext): boolean => files.read(PACKAGES_FILE) !== null;
+
 const LANGUAGE_INSTALL =
   /^((python[\d.]* -m )?pip[\dx.]*|gem|bundle|go|cargo)( -\S+)* install\b|^npm(?=.* (-g|--global)\b).* (i|install|add)\b|^yarn global add\b/;
 

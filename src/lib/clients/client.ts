@@ -42,6 +42,8 @@ export interface ClientIo {
   writeFile(path: string, text: string): void;
   /** Reports the packages that a package manager has installed. Hosts have every tool already. */
   installed?(packages: readonly string[]): void;
+  /** Apt's lists, which the official images lack until `update` fetches them. */
+  readonly aptLists?: { fetched(): void; unlocated(packages: readonly string[]): string[] } | undefined;
   /** Opens a connection. The result goes to `answered(token, ...)`. */
   connect(token: string, call: ConnectCall): void;
   close(token: string): void;

@@ -2,8 +2,8 @@
  * `apk`, `apt-get`, `yum` and their like, which tutorials run in a container before they use `curl` or `ping`. Like the
  * real ones, they need the internet.
  *
- * Simplified: installing a package only makes its tools available, and needs no `update` first. Every package exists,
- * unless its name says otherwise.
+ * Simplified: installing a package only makes its tools available. Every package exists, unless its name says
+ * otherwise, and only well-known ones need `apt-get update` first.
  */
 
 import type { CallRequest } from '../../protocol/network-call.ts';
@@ -81,11 +81,17 @@ function manager(name: string, family: Family): Client<PackagesState> {
       const isUpdate = verb === (family === 'rpm' ? 'makecache' : 'update');
       if ((!isUpdate && verb !== (family === 'apk' ? 'add' : 'install')) || args.some((word) => DRY_RUN.test(word)))
         return skipUnsimulated(io, [name, ...args].join(' '));
+      const names = words.map(packageOf);
+      const [unlocated] = (family === 'apt' && !isUpdate && io.aptLists?.unlocated(names)) || [];
+      if (unlocated !== undefined) {
+        const note = `swarmscope: the image has no package lists. First run: ${name} update`;
+        return exitWithError(io, `E: Unable to locate package ${unlocated}\n${note}`, 100);
+      }
       const host = MIRROR_HOSTS[family];
       const request: CallRequest = { protocol: 'http', method: 'GET', path: '/', host, headers: {}, body: '' };
       io.connect('lists', tcpCall(host, 443, request, 10_000));
       const isQuiet = args.some((word) => (family === 'apt' ? /^-y?qq/ : /^(-y?qy?|--quiet)$/).test(word));
-      return { isUpdate, isQuiet, names: words.map(packageOf) };
+      return { isUpdate, isQuiet, names };
     },
     answered(io, state, _token, result) {
       if (result.ok) io.wait(FETCH_MS, 'fetched');
@@ -97,6 +103,7 @@ function manager(name: string, family: Family): Client<PackagesState> {
       if (token === 'installed') return io.exit(0);
       if (absent !== undefined) return missing(io, family, absent);
       if (!isQuiet) io.write('stdout', isUpdate ? UPDATED[family] : INSTALLED[family](names));
+      if (isUpdate && family === 'apt') io.aptLists?.fetched();
       if (isUpdate) return io.exit(0);
       for (const unknown of names.filter((one) => !isKnownPackage(one)))
         io.write('stderr', `swarmscope: the package ${unknown} is not simulated, and is assumed to exist.\n`);

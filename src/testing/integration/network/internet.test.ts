@@ -19,6 +19,8 @@ describe('internet access that tutorials rely on', () => {
     ['docker exec box apk add nosuchthing', /nosuchthing \(no such package\).*exit 1$/s],
     ['docker run --rm -q debian sh -c "apt-get update && apt-get install -y iputils-ping"', /Setting up iputils-ping/],
     ['docker run --rm -q debian apt-get install nosuchthing', /^E: Unable to locate package nosuchthing\nexit 100$/],
+    ['docker run --rm -q debian apt-get install -y curl', /E: Unable to locate package curl\n.*apt-get update.*100$/s],
+    ['docker run --rm -q nginx apt-get install -y curl', /exit 0$|Setting up curl/],
     ['docker exec box apk search x', /^swarmscope: apk search x is not simulated/],
     ['docker run --rm --network none alpine apk add curl', /try again later.*exit 1$/s],
   ])('%s', async (command, screen) => {
