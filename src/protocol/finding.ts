@@ -19,6 +19,7 @@ import type {
   ProgramMismatch,
   RefusedLogin,
   ScopeMismatch,
+  SettingMismatch,
 } from './mismatch.ts';
 import type { CallFailure } from './network-call.ts';
 import type { AddressOwners, DropReason } from './network-view.ts';
@@ -98,6 +99,7 @@ export interface ExitFigures {
   log: string;
   /** The environment variable that its log asks for. */
   variable?: string;
+  setting?: SettingMismatch;
   reason:
     | { is: 'error' | 'finished' | 'killed' | 'unhealthy' }
     | { is: 'out-of-memory'; limitBytes: number; neededBytes: number | null }

@@ -5,7 +5,8 @@
 import type { ContainerRefusal, Workload } from './connection-view.ts';
 import type { EventId, Micros } from './events.ts';
 
-export type Mismatch = LoginMismatch | NameMismatch | AddressMismatch | ProgramMismatch | FileMismatch | ScopeMismatch;
+export type Mismatch =
+  LoginMismatch | NameMismatch | AddressMismatch | ProgramMismatch | SettingMismatch | FileMismatch | ScopeMismatch;
 
 /** `owner` is a service, a container or a host. `place` is its variable, option or secret that has the value. */
 export interface ValueSource {
@@ -70,6 +71,14 @@ export interface ProgramMismatch {
   first: string;
   /** It has operators or variables, so that splitting it is not enough. */
   needsShell: boolean;
+}
+
+/** A program asks for a variable or a secret's file. `given` is its service's similar variable, or all its secrets' files. */
+export interface SettingMismatch {
+  of: 'setting';
+  is: 'variable' | 'secret';
+  wanted: string;
+  given: string[];
 }
 
 /** The kinds of values in a YAML file. */

@@ -349,6 +349,10 @@ export interface ServiceView {
   storePort?: number;
   /** The names of the secrets in its spec. Absent: none, or a watched swarm. */
   secrets?: readonly string[];
+  /** The paths of those secrets in its containers. */
+  secretFiles?: readonly string[];
+  /** The names of the variables that its spec assigns. Absent on a watched swarm. */
+  variables?: readonly string[];
   /** An option of Docker's own among its arguments. */
   strayOption?: string;
   /** Its argument, if it has exactly one and that is written like an official image. */

@@ -112,7 +112,8 @@ function similarFlag(name: string, value: string, flags: readonly Flag<unknown>[
 
 function wrongValue({ flag, text }: Reading['options'][number]): Misfit {
   if (!text) return { is: 'missing', word: '', form: flagForm(flag) };
-  return { is: 'value', word: text, form: valueForm(flag) ? flagForm(flag) : '' };
+  // If its form is right, the error itself says more.
+  return { is: 'value', word: text, form: valueForm(flag) && !looksLikeValue(flag, text) ? flagForm(flag) : '' };
 }
 
 function wrongCount(
@@ -152,8 +153,6 @@ function namedByError(resolved: ResolvedCommand<Command>, { args, options }: Rea
     ? valued.find(({ flag }) => flag.name === 'image')
     : (only(valued.filter(({ text = '' }) => isCited(text))) ??
       only(valued.filter(({ flag }) => named.has(baseName(flag)))));
-  // Its form is right, so the error itself says more.
-  if (option && looksLikeValue(option.flag, option.text ?? '')) return { ...wrongValue(option), form: '' };
   if (option) return wrongValue(option);
   const [first = ''] = args;
   if (isAboutImage && /\] IMAGE/.test(form)) {

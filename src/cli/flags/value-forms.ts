@@ -4,6 +4,7 @@ import type { Flag } from './flag.ts';
 /** By a flag's name or else its type: the form, and a pattern for the values that can hardly be anything else. */
 const FORMS: Readonly<Record<string, readonly [form: string, looks?: RegExp]>> = {
   'advertise-addr': ['IP', /^\d+(\.\d+){3}(:\d+)?$/],
+  args: ['"COMMAND"', /^(sleep|ping|sh|bash|node|npm|python3?)$/],
   'compose-file': ['FILE', /\.ya?ml$/],
   constraint: ['KEY==VALUE', /[=!]=/],
   driver: ['DRIVER', /^(overlay|bridge)$/],

@@ -94,13 +94,19 @@ function updatePolicyOf({ spec }: Service): Pick<ServiceView, 'updatePolicy'> {
   return deepEqual(updatePolicy, DEFAULT_UPDATE_POLICY) ? {} : { updatePolicy };
 }
 
-function attachmentsOf({ spec: { task } }: Service): Pick<ServiceView, 'networks' | 'mounts' | 'secrets'> {
+function attachmentsOf({
+  spec: { task },
+}: Service): Pick<ServiceView, 'networks' | 'mounts' | 'secrets' | 'secretFiles' | 'variables'> {
   const networks = task.networks.map(({ target, aliases }) => ({ id: target, aliases }));
   const mounts = task.container.mounts.map(({ type, source, target }) => ({ type, source, target }));
   const secrets = task.container.secrets.map(({ name }) => name);
+  const secretFiles = task.container.secrets.map(({ target }) =>
+    target.startsWith('/') ? target : `/run/secrets/${target}`,
+  );
   return {
+    variables: task.container.env.flatMap((entry) => /^[^=]+(?==)/.exec(entry) ?? []),
     ...(networks.length > 0 && { networks }),
     ...(mounts.length > 0 && { mounts }),
-    ...(secrets.length > 0 && { secrets }),
+    ...(secrets.length > 0 && { secrets, secretFiles }),
   };
 }

@@ -52,6 +52,7 @@ test.each([
   ['docker service update [--replica]=3 web', 'docker service update --replicas=3 web'],
   ['docker service update [-p] 81:80 web', 'docker service update --publish-add 81:80 web'],
   ['docker service update web [nginx:1.27]', 'docker service update web --image nginx:1.27'],
+  ['docker service update web [sleep] infinity', 'docker service update web --args "sleep infinity"'],
   ['docker service update --update-delay [10] web', 'docker service update --update-delay 10s web'],
   ['docker service create [--global] nginx', 'docker service create --mode global nginx'],
   ['docker service create --network [bakc] nginx', 'docker service create --network back nginx'],

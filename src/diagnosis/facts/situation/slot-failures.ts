@@ -12,6 +12,7 @@ import {
   STABLE_AFTER,
   type TaskRecord,
 } from '../history/task-record.ts';
+import { settingMismatchOf } from './setting-mismatch.ts';
 import { isWanted, type TaskIndex } from './task-index.ts';
 
 export interface SlotFailure {
@@ -110,7 +111,12 @@ function timeToRecover({ kind, lifetime }: Failure, isRepeating: boolean): Micro
 }
 
 /** Collects a failed task's exit code, log line and reason for a finding. `task` is its name. */
-export function exitDetails({ id, node, exited, exitReason }: TaskRecord, failure: Failure, task: string): ExitFigures {
+export function exitDetails(
+  { id, node, exited, exitReason }: TaskRecord,
+  failure: Failure,
+  task: string,
+  service: ServiceView,
+): ExitFigures {
   const { kind, exitCode, streak: count, log } = failure;
   // The leader's report follows the exit and only repeats its code, so it would change the explanation with every
   // restart.
@@ -124,7 +130,9 @@ export function exitDetails({ id, node, exited, exitReason }: TaskRecord, failur
       : (knownReason ?? { is: exitCode === 0 ? 'finished' : 'error' });
   const variable = ASKS_FOR_VARIABLE.exec(log.join('\n'))?.slice(1).find(Boolean);
   const line = mostRelevantLine(log);
-  return { task, taskId: id, node, count, exitCode, error, log: line, ...(variable && { variable }), reason };
+  const setting = settingMismatchOf(variable, line, service);
+  const asked = { ...(variable && { variable }), ...(setting && { setting }) };
+  return { task, taskId: id, node, count, exitCode, error, log: line, ...asked, reason };
 }
 
 /** The name follows the demand, perhaps on the next line, or is the subject of a complaint. */

@@ -3,6 +3,11 @@ import { docker, joinSwarm, testSentences } from '../../../testing/fixtures/ui/s
 
 testSentences([
   {
+    name: 'a port has the right form, and is too high',
+    moves: [docker('service create -d -p 99999:80 nginx')],
+    says: /does not accept the value .?99999:80.*invalid hostPort/,
+  },
+  {
     name: 'a service of a stack has only a build',
     moves: ["node1: echo 'services: { app: { build: . } }' > s.yml", docker('stack deploy -c s.yml s')],
     says: /A stack builds nothing, so app needs an image:/,

@@ -89,7 +89,7 @@ function ofMisfit({ is, word, form, isSimilar }: Misfit, command: string, line: 
     case 'image':
       return replacing(line, word, word.toLowerCase());
     case 'bare':
-      return replacing(line, word, withOption(word, form));
+      return form.includes('"COMMAND"') ? quotingRest(word, line) : replacing(line, word, withOption(word, form));
     case 'argument':
       return form.includes('=') ? joiningNext(word, line) : replacing(line, word);
     case 'surplus':
@@ -154,5 +154,17 @@ function joiningNext(word: string, line: string): Correction[] {
   return placesOf(line, word).map((place) => {
     const [next] = wordsAfter(line, place);
     return next ? { ...place, repaired: withText(line, { from: place.to, to: next.from }, '=') } : place;
+  });
+}
+
+/** An update takes a program and its arguments as the one value of `--args`. */
+function quotingRest(word: string, line: string): Correction[] {
+  return placesOf(line, word).map((place) => {
+    const rest = { from: place.from, to: (wordsAfter(line, place).at(-1) ?? place).to };
+    const text = line.slice(rest.from, rest.to);
+    const quote = text.includes('"') ? "'" : '"';
+    return text.includes(quote)
+      ? place
+      : { ...place, repaired: withText(line, rest, `--args ${quote}${text}${quote}`) };
   });
 }

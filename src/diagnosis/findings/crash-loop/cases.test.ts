@@ -3,6 +3,32 @@ import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cas
 
 testSentences([
   {
+    name: "a variable's name ends with a space",
+    moves: [docker("service create -d --name db -e 'POSTGRES_PASSWORD = apple' postgres:17"), 'wait 30'],
+    says: /asks for .?POSTGRES_PASSWORD.*space/,
+  },
+  {
+    name: "a variable's name is misspelled",
+    moves: [docker('service create -d --name db -e POSTGRES_PASWORD=apple postgres:17'), 'wait 30'],
+    says: /asks for .?POSTGRES_PASSWORD.*sets .?POSTGRES_PASWORD/,
+  },
+  {
+    name: 'a program looks for a secret under another name',
+    moves: [
+      'node1: echo apple | docker secret create lab_pw -',
+      docker(
+        'service create -d --name db --secret source=lab_pw,target=pw -e POSTGRES_PASSWORD_FILE=/run/secrets/db-pass postgres:17',
+      ),
+      'wait 30',
+    ],
+    says: /looks for .?\/run\/secrets\/db-pass.*has only .?\/run\/secrets\/pw/,
+  },
+  {
+    name: 'a program looks for a secret that its service was not given',
+    moves: [docker('service create -d --name db -e POSTGRES_PASSWORD_FILE=/run/secrets/pw postgres:17'), 'wait 30'],
+    says: /looks for .?\/run\/secrets\/pw.*has no secret/,
+  },
+  {
     name: 'a program exits because it cannot reach another',
     moves: [
       docker('network create -d overlay back'),

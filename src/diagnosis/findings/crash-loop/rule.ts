@@ -48,7 +48,7 @@ export const crashLoop = serviceRule<'crash-loop'>((service, situation, found) =
   const hasImproved = Boolean(calls.regained ?? calls.isReached) || uptime > failure.lifetime + SETTLES_WITHIN;
   const isRecovering =
     loops.length === 1 && situation.runs(current) && hasImproved && !calls.lacks && !calls.stillFailing;
-  const exit = exitDetails(record, failure, nameOf(current));
+  const exit = exitDetails(record, failure, nameOf(current), service);
   const ownCall = loopbackErrorIn(exit.log);
   return {
     severity: 'problem',

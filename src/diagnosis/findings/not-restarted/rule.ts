@@ -30,7 +30,7 @@ export const notRestarted = serviceRule<'not-restarted'>((service, situation, fo
       ...(record.node && { node: record.node }),
       count: slots.length,
       policy: left && { condition: left.condition, maxAttempts: left.maxAttempts },
-      exit: failure && !isMixed ? exitDetails(record, failure, task) : null,
+      exit: failure && !isMixed ? exitDetails(record, failure, task, service) : null,
       ...(isMixed && { isMixed }),
       ...(!isMixed && failure?.kind === 'rejected' && { isRejected: true }),
       ...(!hasCurrentSpec(record, situation.historyOf(service)?.specChanged ?? null) && { isOutdated: true }),

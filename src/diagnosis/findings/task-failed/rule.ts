@@ -18,7 +18,7 @@ export const taskFailed = serviceRule<'task-failed'>((service, situation, found)
     since: failure,
     causes: exitCauses(service, failure, situation, found),
     figures: {
-      ...exitDetails(record, failure, nameOf(current)),
+      ...exitDetails(record, failure, nameOf(current), service),
       ...(others.length > 0 && { others: others.length }),
       ...(isStartedAgain && { isStartedAgain }),
     },

@@ -6,6 +6,7 @@ import type { ExitFigures } from '../../../protocol/finding.ts';
 import { memoryAdvice, wrongPlatformAdvice } from '../container-remedies.ts';
 import { errorText } from '../docker-terms.ts';
 import { isIntroduced } from '../introduced-terms.ts';
+import { explainMismatch } from '../mismatches/mismatch-text.ts';
 import { explainLoopback } from './loopback-words.ts';
 import { type Explanation, explanationOf } from './words.ts';
 
@@ -31,7 +32,7 @@ export function exitText({ task, node, exitCode }: Pick<ExitFigures, 'task' | 'n
   return t`${task} on ${node} exited with code ${exitCode}.`;
 }
 
-export function exitExplanation({ reason, log, node, variable, error: message }: ExitFigures): Explanation {
+export function exitExplanation({ reason, log, node, variable, setting, error: message }: ExitFigures): Explanation {
   switch (reason.is) {
     case 'out-of-memory':
       return explanationOf(memoryAdvice(reason));
@@ -51,6 +52,7 @@ export function exitExplanation({ reason, log, node, variable, error: message }:
       return { cause: t`Swarm stopped it as unhealthy.` };
     case 'error': {
       if (loopbackErrorIn(log)) return { ...explainLoopback(), details: t`Its log says: “${log}”` };
+      if (setting) return { ...explainMismatch(setting), details: t`Its log says: “${log}”` };
       if (variable)
         return {
           cause: t`Its log asks for the variable \`${variable}\`: “${log}”`,
