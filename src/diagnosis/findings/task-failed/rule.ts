@@ -14,7 +14,8 @@ export const taskFailed = serviceRule<'task-failed'>((service, situation, found)
   const containers = situation.machineNamed(record.node)?.containers;
   const isStartedAgain = containers?.some(({ taskId, state }) => taskId === record.id && state === 'running');
   return {
-    severity: 'progress',
+    // Without a quorum, the replacement does not come by itself.
+    severity: found.ofCluster('quorum-lost')?.severity === 'problem' ? 'problem' : 'progress',
     since: failure,
     causes: exitCauses(service, failure, situation, found),
     figures: {
