@@ -238,3 +238,10 @@ test('My work lists the lesson of an earlier release by its title @long', async 
   const tab = await new UsedProfile(context).open('./?lesson=drain');
   await expect((await tab.myWork()).filter({ hasNotText: 'This tab shows it' }).first()).toHaveText(/^Split the vote/);
 });
+
+test('an autosave keeps the unsaved text of the workspace @long', async ({ swarm, page }) => {
+  const sample = 'src/testing/testdata/saved-3.0.0/2-workspace-autosave.json';
+  await restoreStorage(page, JSON.parse(readFileSync(sample, 'utf8')));
+  await swarm.openRunning();
+  await expect(page.locator('.cm-line', { hasText: 'const TITLE' })).toContainText('// Not saved yet');
+});

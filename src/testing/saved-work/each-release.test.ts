@@ -14,6 +14,7 @@ test.each([
   'saved-565d00de/2-typed-lecture.json',
   'saved-2.0.0/2-typed-lines.json',
   'saved-80abd5eb/2-registry.json',
+  'saved-3.0.0/3-made-up-image.json',
 ])('%s opens at the state that was saved', async (name) => {
   const sample = savedSamples.find(({ fixture }) => fixture === name);
   expect(await openSample(sample)).toEqual(expectedFacts(sample));

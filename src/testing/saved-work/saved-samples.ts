@@ -20,6 +20,7 @@ const FOLDERS = [
   'saved-565d00de',
   'saved-2.0.0',
   'saved-80abd5eb',
+  'saved-3.0.0',
 ];
 
 /** The state of the cluster as a user sees it. */
