@@ -219,3 +219,8 @@ test.each<[string, Partial<Run>, string[]]>([
 ])('the wrong answers to %s are other outcomes of the same question', (_what, changed, wrong) => {
   expect(otherOutcomesOf(answerOf({}, () => changed))).toEqual(wrong);
 });
+
+test('a harm that comes either way is no wrong answer', () => {
+  const answer = answerOf({ data: [LOSS] }, () => ({ data: [LOSS], figures: { recovered: 15 } }));
+  expect(otherOutcomesOf(answer)).toEqual([expect.stringMatching(/^Worse: the tasks of web would be back/)]);
+});

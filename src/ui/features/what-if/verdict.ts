@@ -242,7 +242,7 @@ export function recoveryText(runs: readonly Run[]): string {
 export function otherOutcomesOf(answer: Answer): string[] {
   const [unchanged, changed] = answer.variants as [Variant, Variant?];
   if (!changed) return [];
-  const { is, headline } = verdictOf(answer);
+  const { is, headline, contrasts } = verdictOf(answer);
   const headlineOf = (usual: Run[], runs: Run[]): string =>
     verdictOf({
       ...answer,
@@ -261,5 +261,7 @@ export function otherOutcomesOf(answer: Answer): string[] {
     is === 'same'
       ? [better(shifted[0]!), worse(shifted[1]!)]
       : [headlineOf(changed.runs, unchanged.runs), headlineOf(unchanged.runs, unchanged.runs)];
-  return [...new Set(others)].filter((other) => other !== headline);
+  // A harm that comes either way is true, although the headline is about something else.
+  const truths = [headline, ...contrasts.flatMap((one) => (one.is === 'even' ? same(one.claim) : []))];
+  return [...new Set(others)].filter((other) => !truths.includes(other));
 }
