@@ -71,9 +71,9 @@ describe('reports each problem at its line', () => {
       '4 error: (root) Additional property service is not allowed',
     ],
     [
-      'a text that is no YAML, with the line that the reader names',
+      'a text that is no YAML, at the line that lacks its colon',
       'services:\n  web:\n    image nginx\n    ports:\n      - 80\n',
-      '4 error: yaml: line 4: mapping values are not allowed in this context',
+      '3 error: yaml: line 4: mapping values are not allowed in this context',
     ],
     [
       'a key that comes twice',

@@ -37,7 +37,9 @@ export function checkText(name: string, text: string, context: LoadContext): Edi
   if (!first) return [];
   if (first.severity !== 'error' || !isStackFile(name, text)) return [first, ...others];
   const mismatch = fileMismatchOf(name, text, (lines) => stackProblemOf(lines, context), 'stack');
-  return [{ ...first, ...(mismatch && { mismatch }) }, ...others];
+  // Docker often names the line at which the enclosing block begins.
+  const line = mismatch?.repair ? mismatch.line : first.line;
+  return [{ ...first, line, ...(mismatch && { mismatch }) }, ...others];
 }
 
 function problemsIn(name: string, text: string, context: LoadContext): EditorProblem[] {

@@ -17,6 +17,12 @@ export interface Exit {
   failedCheck?: string;
 }
 
+/** A line of a log, and the frames of its stack trace. */
+export interface LoggedError {
+  text: string;
+  trace: string[];
+}
+
 export interface Evidence extends Observation {
   plan: Plan;
   baseline: Baseline;
@@ -24,7 +30,7 @@ export interface Evidence extends Observation {
   writerPairs: readonly [Writer, Writer][];
   /** Computed on demand, because it reads the whole trace. */
   findings(): readonly Finding[];
-  loggedError(serviceId: string): string | undefined;
+  loggedError(serviceId: string): LoggedError | undefined;
   lastExit(serviceId: string): Exit | undefined;
 }
 

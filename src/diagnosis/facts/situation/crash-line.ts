@@ -1,4 +1,4 @@
-/** Finds the line of the user's files at which a Node.js program has crashed. */
+/** Finds the line of the user's files at which a Node.js program has crashed or thrown an error. */
 import { mostRelevantLine } from '../../../lib/error-line.ts';
 
 export interface CrashLine {
@@ -8,8 +8,11 @@ export interface CrashLine {
 }
 
 /** `log` is the end of a container's log. Node.js quotes the line at fault, so a line that has changed is not marked. */
-export function crashError(files: Readonly<Record<string, string>>, log: readonly string[]): CrashLine[] {
-  if (!log.at(-1)?.startsWith('Node.js v')) return [];
+export const crashError = (files: Readonly<Record<string, string>>, log: readonly string[]): CrashLine[] =>
+  log.at(-1)?.startsWith('Node.js v') ? thrownError(files, log) : [];
+
+/** `log` has one error with its stack trace. The program may have caught it. */
+export function thrownError(files: Readonly<Record<string, string>>, log: readonly string[]): CrashLine[] {
   const places = log.flatMap((text, index) => {
     const [, path, line] = /^(?: +at (?:.* \()?)?(?:file:\/\/)?(\/.+?):(\d+)(?::\d+\)?(?: \{)?)?$/.exec(text) ?? [];
     if (!path || path.includes('/node_modules/')) return [];

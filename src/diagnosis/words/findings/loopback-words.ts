@@ -2,9 +2,8 @@
 import { t } from '@lingui/core/macro';
 import type { LoopbackMismatch } from '../../../protocol/mismatch.ts';
 import { code } from '../wording.ts';
-import type { Explanation } from './words.ts';
 
-export function explainLoopback({ meant, ...mismatch }: LoopbackMismatch = {}): Explanation {
+export function explainLoopback({ meant, ...mismatch }: LoopbackMismatch = {}): { cause: string; remedy: string } {
   const [given, name, variable] = [code('localhost'), code(meant ?? ''), code(mismatch.variable ?? '')];
   if (mismatch.variable && meant)
     return {

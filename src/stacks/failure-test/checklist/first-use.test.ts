@@ -66,6 +66,19 @@ test('a form that fails breaks the first promise, at its route', SLOW, async () 
   expect(await stack.remedies(checklist)).toEqual({ remedies: [], whyNone: '' });
 });
 
+test('an error that a route throws is marked at its line of the code', SLOW, async () => {
+  const stack = await notes(changed('notes/app.js', 'const TITLE', 'const TITEL'));
+  expect((await stack.check()).verdicts[0].breach).toMatchObject({
+    cause: expect.stringContaining('TITLE is not defined'),
+    place: { file: 'notes/app.js', line: 16 },
+  });
+});
+
+test('a client that falls back to localhost is told what that is', SLOW, async () => {
+  const stack = await notes(changed('notes/stack.yml', 'DB_HOST:', 'DB_HOTS:'));
+  expect((await stack.check()).verdicts[0].breach.cause).toMatch(/localhost is that container itself.*ECONNREFUSED/);
+});
+
 test('a refused login is named at its variable', SLOW, async () => {
   const stack = await notes(changed('notes/stack.yml', 'DB_PASSWORD: example', 'DB_PASSWORD: other'));
   expect((await stack.check()).verdicts[0].breach).toMatchObject({

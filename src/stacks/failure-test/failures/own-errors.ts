@@ -1,10 +1,13 @@
 /** Says why a program fails when no connection to another service does. */
+
 import { t } from '@lingui/core/macro';
+import { explainLoopback } from '../../../diagnosis/words/findings/loopback-words.ts';
+import { loopbackErrorIn } from '../../../docker/loopback-error.ts';
 import { endOfLog, mostRelevantLine } from '../../../lib/error-line.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../../sandbox/copy/trial.ts';
 import { standingsOf } from '../../../sandbox/observer/standing.ts';
-import type { Explanation } from '../evidence.ts';
+import type { Explanation, LoggedError } from '../evidence.ts';
 import type { Subject } from '../subjects.ts';
 
 /** An older line may be from the program's start, and have nothing to do with the requests. */
@@ -12,7 +15,7 @@ const LAST_LINES = 4;
 const ERROR_LINE = /error|exception|warning|fail|refused|denied/i;
 
 /** Returns the error that a task of the service has just logged. Asking for a log is an input, so it is done on a copy. */
-export function loggedError(trial: Trial, serviceId: string): string | undefined {
+export function loggedError(trial: Trial, serviceId: string): LoggedError | undefined {
   const copy = trial.freeze()();
   const { world } = copy;
   const query = { stdout: '1', stderr: '1', tail: '50' };
@@ -25,7 +28,13 @@ export function loggedError(trial: Trial, serviceId: string): string | undefined
   const errors = [...Map.groupBy(lines, ({ id }) => id).values()].flatMap((own) =>
     endOfLog(own, LAST_LINES).flatMap(({ text }) => (ERROR_LINE.test(text) ? text : [])),
   );
-  return mostRelevantLine(errors) || undefined;
+  const text = mostRelevantLine(errors);
+  if (!text) return undefined;
+  const following = lines
+    .slice(lines.findLastIndex((line) => line.text.includes(text)) + 1)
+    .map((line) => line.text.trimEnd());
+  const end = following.findIndex((line) => !/^ +at /.test(line));
+  return { text, trace: end < 0 ? following : following.slice(0, end) };
 }
 
 /** Other variables with such a value, such as `SITE_URL`, may well mean the user's own machine. */
@@ -36,6 +45,7 @@ const LOOPBACK = /(^|\/\/|@)(localhost|127\.0\.0\.1)([:/]|$)/;
 export function callToItself(
   { spec, store, service }: Subject,
   { networks }: Snapshot,
+  log: string,
 ): Omit<Explanation, 'finding'> | null {
   const host = networks?.find(({ name }) => name === 'host');
   if (store || service.networks?.some(({ id }) => id === host?.id)) return null;
@@ -43,7 +53,8 @@ export function callToItself(
     const [name = '', value = ''] = entry.split(/=(.*)/s);
     return BACKEND.test(name) && LOOPBACK.test(value) ? name : [];
   });
-  if (!variable) return null;
+  // A client that is given no host calls localhost too.
+  if (!variable) return loopbackErrorIn(log) && { ...explainLoopback(), setting: ['environment'] };
   return {
     cause: t`${variable} points to localhost, which in a container is that container itself.`,
     remedy: t`In ${variable}, use the name of the service that it should reach.`,

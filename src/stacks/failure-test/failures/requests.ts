@@ -1,5 +1,6 @@
 /** The failures in which requests fail although every service runs. */
 import { t } from '@lingui/core/macro';
+import { thrownError } from '../../../diagnosis/facts/situation/crash-line.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
@@ -57,8 +58,10 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
   const target = finding?.figures.target ?? '';
   const status = errorConnection?.lastStatus;
   const hasStaleAddress = !plan.isBaseline && caller !== undefined && finding?.figures.reason === 'no such address';
-  const log = errorConnection && evidence.loggedError(subject.id);
-  const selfCall = errorConnection && plan.isBaseline && !route.misses ? callToItself(subject, snapshot) : null;
+  const { text: log = '', trace = [] } = (errorConnection && evidence.loggedError(subject.id)) || {};
+  const isOwnError = errorConnection && plan.isBaseline && !route.misses;
+  const selfCall = isOwnError ? callToItself(subject, snapshot, log) : null;
+  const [thrown] = isOwnError && !selfCall && !explanation ? thrownError(baseline.source?.project ?? {}, trace) : [];
   const fallbackCause = route.misses
     ? t`The labels of ${name} ask for that route, but ${proxy} answers 404 or not at all.`
     : status
@@ -87,6 +90,7 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
       : ((explanation ?? selfCall)?.remedy ?? ''),
     setting: route.misses ? ['deploy', 'labels'] : callSetting,
     restsOn,
+    ...(thrown && { place: { file: thrown.file, line: thrown.line } }),
     ...(route.misses &&
       route.status === 404 &&
       hasRulesOnlyOnContainers(subject.spec) && {
@@ -99,7 +103,7 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
 export function failedWrites(evidence: Evidence): Failure[] {
   const { baseline } = evidence;
   return baseline.writes.filter(hasFailed).map(({ serviceId, path, body, status, aftermath }) => {
-    const log = aftermath && loggedError(aftermath(), serviceId);
+    const log = aftermath && loggedError(aftermath(), serviceId)?.text;
     const subject = baseline.subjects.get(serviceId)!;
     const { name } = subject;
     const handler = `.post(${path.replace(/\?.*/, '')},`;

@@ -11,3 +11,9 @@ test.each([
 ])('explains the error in %j', (text, says) => {
   expect(checkText('stack.yml', text, context).map(explanationOfProblem)).toEqual([expect.stringMatching(says)]);
 });
+
+test('an error is at the line that needs the repair, also where Docker names another', () => {
+  const text = 'services:\n  web:\n    image: nginx\n    environment:\n            A: b\n      C: d\n      E: f\n';
+  const [problem] = checkText('stack.yml', text, context);
+  expect([problem.line, problem.message]).toEqual([5, expect.not.stringContaining('line 5')]);
+});
