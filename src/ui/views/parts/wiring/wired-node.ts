@@ -2,6 +2,7 @@
 
 import { isOutOfContact } from '../../../../diagnosis/assessment/assess.ts';
 import { hostFacts } from '../../../../diagnosis/assessment/known.ts';
+import { isRegistryImage } from '../../../../images/kinds/image-kind.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { openHostPorts } from '../../../state/host-ports.ts';
 import { machineNamed, nodeOfMachine, nodeWithId } from '../../../state/rows.ts';
@@ -12,6 +13,7 @@ import type { ColumnNode, ColumnPlan } from '../columns/plan.ts';
 import type { Tile } from '../tile.ts';
 
 interface Ports {
+  /** Ascending, with a registry's last, so that a narrow card names an application's. */
   ports: number[];
   /** Those of `ports` that are published in host mode and bypass the routing mesh. */
   hostPorts: number[];
@@ -87,7 +89,12 @@ function portsOf(machine: MachineView, snapshot: Snapshot): Ports {
     ? tasks.flatMap((task) => (task.machine === machine.name ? openHostPorts(task, machine) : []))
     : (network?.endpoints.filter(isHere) ?? []).flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'host'));
   const ports = new Set([...meshPorts, ...hostModePorts].map(({ published }) => published).filter((port) => port > 0));
-  const sorted = [...ports].sort((a, b) => a - b);
+  const ofRegistry = new Set(
+    services.flatMap((service) =>
+      isRegistryImage(service.image) ? service.ports.map(({ published }) => published) : [],
+    ),
+  );
+  const sorted = [...ports].sort((a, b) => Number(ofRegistry.has(a)) - Number(ofRegistry.has(b)) || a - b);
   const hostPorts = sorted.filter((port) => !meshPorts.some(({ published }) => published === port));
   const lacking = swarmPorts.map(({ published }) => published).filter((port) => port > 0 && !ports.has(port));
   return { ports: sorted, hostPorts, lackingPorts: [...new Set(lacking)] };
