@@ -10,6 +10,7 @@ import { floatingCard } from '../components/surfaces.ts';
 import { useProblemListBox } from '../features/problems/list-state.ts';
 import { type ClusterState, useCluster } from '../state/cluster-store.ts';
 import { useFailureTest } from '../state/failure-test.ts';
+import { useSettings } from '../state/settings.ts';
 import { resizeInspector, useSidePanel } from '../state/side-panel.ts';
 import { usePanelPosition } from '../views/panel-position.ts';
 import { LazyPanel } from './lazy-panel.tsx';
@@ -29,8 +30,9 @@ export function useHasFloatingPanel(): boolean {
 export function FloatingPanel(): JSX.Element {
   const selection = useCluster((state) => state.selection);
   const isTesting = useFailureTest((state) => state.isOpen);
-  const width =
-    useSidePanel((state) => state.inspectorWidth) ?? (isTesting || innerWidth >= 1800 ? WIDE_WIDTH : MIN_WIDTH);
+  // Presentation mode has larger text.
+  const isWide = useSettings((state) => state.presentationMode) || isTesting || innerWidth >= 1800;
+  const width = useSidePanel((state) => state.inspectorWidth) ?? (isWide ? WIDE_WIDTH : MIN_WIDTH);
   const panel = useRef<HTMLElement>(null);
   const report = useFailureTest(({ isOpen, result }) => (isOpen ? result?.report : undefined));
   const subjects = useCluster(useShallow((state) => subjectsOf(state, report)));

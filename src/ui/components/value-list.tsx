@@ -66,8 +66,8 @@ export function ValueChoice({ items, ...choice }: Choice & { items: readonly Sha
           <ValueList items={needed} choice={choice} />
           <Button
             size="small"
-            disabled={missing.length === 0}
-            onClick={() => choice.onChange([...choice.included, ...missing])}
+            aria-disabled={missing.length === 0}
+            onClick={() => missing.length > 0 && choice.onChange([...choice.included, ...missing])}
           >
             {t`Include the needed values`}
           </Button>

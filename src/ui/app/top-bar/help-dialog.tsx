@@ -92,7 +92,8 @@ export default function HelpDialog() {
         {t`Single-key shortcuts (turn them off for speech input)`}
       </Checkbox>
       <p className="mt-3 text-small text-t3">
-        {t`Whatever you type goes to the terminal. Shortcuts are off there and in fields, and Shift+Esc leaves the terminal.`}
+        {t`Whatever you type goes to the terminal. Shortcuts are off there and in fields, and Shift+Esc leaves the terminal.`}{' '}
+        {t`In the editor, Ctrl+M makes Tab move the focus.`}
       </p>
     </Dialog>
   );
