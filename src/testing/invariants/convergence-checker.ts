@@ -347,9 +347,12 @@ function isBoundToFail({ tables }: CommittedHistory, { container }: Task['spec']
   if ([...container.secrets, ...container.configs].some(({ id }) => !tables.secret.has(id) && !tables.config.has(id)))
     return true;
   const check = container.health?.test.join(' ') ?? '';
-  // Of the images that simulated users run, only nginx has curl.
-  const fails = check.includes('exit 1') || (check.includes('curl') && !container.image.startsWith('nginx'));
-  return container.image.startsWith('nosuch/') || container.command.length > 0 || fails;
+  const { image, command } = container;
+  // Of the images that simulated users run, only nginx has curl, and only node has node.
+  const lacksTool =
+    (check.includes('curl') && !image.startsWith('nginx')) || (check.includes('node') && !image.startsWith('node'));
+  const isServer = image.startsWith('node') && command[0] === 'node' && !/exit|missing/.test(command.join(' '));
+  return image.startsWith('nosuch/') || (command.length > 0 && !isServer) || check.includes('exit 1') || lacksTool;
 }
 
 // ---- S13

@@ -32,10 +32,11 @@ export interface SimulationOptions {
  * - `crowded`: addresses and ports run out.
  * - `roles`: nodes are promoted, demoted, removed and joined.
  * - `settings`: no setting keeps its default, managers are locked, and machines differ.
+ * - `programs`: services run JavaScript, under faults and traffic.
  * - `elections`, `members`, `races`, `calm`, `by-hand`: the Raft stress tests in `stress/`.
  */
 export type FaultProfile =
-  'mixed' | 'services' | 'network' | 'failures' | 'crowded' | 'roles' | 'settings' | RaftProfile;
+  'mixed' | 'services' | 'network' | 'failures' | 'crowded' | 'roles' | 'settings' | 'programs' | RaftProfile;
 export type RaftProfile = 'elections' | 'members' | 'races' | 'calm' | 'by-hand';
 /** Seeds take turns among these. Another entry would change the run of every seed. */
 export const ROTATING_PROFILES: readonly FaultProfile[] = [
@@ -51,7 +52,7 @@ export const ROTATING_PROFILES: readonly FaultProfile[] = [
   'races',
   'calm',
 ];
-export const PROFILES: readonly FaultProfile[] = [...ROTATING_PROFILES, 'by-hand'];
+export const PROFILES: readonly FaultProfile[] = [...ROTATING_PROFILES, 'programs', 'by-hand'];
 
 const RAFT_PROFILES: readonly string[] = ['elections', 'members', 'races', 'calm', 'by-hand'] satisfies RaftProfile[];
 
@@ -82,7 +83,7 @@ export function optionsOfSeed(seed: number, profile: FaultProfile = 'mixed'): Si
   if (profile === 'roles') return { seed, minutes: 6, managers: 1 + (seed % 3), workers: 2, profile };
   if (profile === 'settings')
     return { seed, minutes: 8, managers: seed % 2 === 0 ? 3 : 1, workers: 1 + (seed % 3), profile };
-  if (profile === 'services')
+  if (profile === 'services' || profile === 'programs')
     return { seed, minutes: 8, managers: seed % 3 === 0 ? 3 : 1, workers: 1 + (seed % 4), profile };
   return { seed, minutes: 10, managers: seed % 2 === 0 ? 5 : 3, workers: seed % 6, profile };
 }

@@ -35,6 +35,7 @@ import {
 } from './generators/random-command.ts';
 import { EXHAUSTION_DRAWS } from './generators/random-exhaustion.ts';
 import { drawFault, drawPartition, healingFaults } from './generators/random-fault.ts';
+import { PROGRAM_DRAWS } from './generators/random-program.ts';
 import { drawMachineChange, SETTINGS_DRAWS, unlock } from './generators/random-settings.ts';
 import { drawRequest } from './generators/random-traffic.ts';
 import {
@@ -189,6 +190,7 @@ const TEMPO: Readonly<Record<FaultProfile, { faults: number; commands: number; p
   crowded: { faults: 0.12, commands: 0.7, pause: 6 * SECOND },
   roles: { faults: 0.15, commands: 0.75, pause: 6 * SECOND },
   settings: { faults: 0.2, commands: 0.75, pause: 6 * SECOND },
+  programs: { faults: 0.25, commands: 0.4, pause: 6 * SECOND },
   elections: { faults: 0.6, commands: 0.4, pause: 12 * SECOND },
   members: { faults: 0.6, commands: 0.4, pause: 12 * SECOND },
   races: { faults: 0.6, commands: 0.4, pause: 12 * SECOND },
@@ -204,6 +206,7 @@ const DRAWS: Partial<Readonly<Record<FaultProfile, typeof SERVICE_DRAWS>>> = {
   crowded: EXHAUSTION_DRAWS,
   roles: ROLE_DRAWS,
   settings: SETTINGS_DRAWS,
+  programs: PROGRAM_DRAWS,
 };
 
 export class Run implements RunContext {
