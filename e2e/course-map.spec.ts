@@ -25,8 +25,8 @@ test('the intro is offered until a lesson has been opened @long', async ({ swarm
 });
 
 /** Returns the addresses of the dialog's pictures, once all of them are drawn. */
-async function picturesIn(dialog: Locator): Promise<string[]> {
-  await expect(dialog.locator('img')).toHaveCount(12);
+async function picturesIn(dialog: Locator, count: number): Promise<string[]> {
+  await expect(dialog.locator('img')).toHaveCount(count);
   return dialog
     .locator('img')
     .evaluateAll((all: HTMLImageElement[]) => Promise.all(all.map((one) => one.decode().then(() => one.src))));
@@ -40,7 +40,7 @@ test('Learn opens on Essentials with their pictures, and the further lessons fol
   await swarm.open('./?lesson=none');
   const map = page.getByRole('dialog', { name: 'Learn' });
   await expect(map).toContainText('Essentials: 0 of 12 completed');
-  expect(new Set(await picturesIn(map)).size).toBe(12);
+  expect(new Set(await picturesIn(map, 12)).size).toBe(12);
   await expect(map.getByRole('region', { name: 'Raft consensus' }).getByRole('button').first()).toBeInViewport();
   await expect(map.getByRole('region', { name: 'Your lessons' })).toBeHidden();
   await map.getByRole('region', { name: 'Troubleshooting exercises' }).getByRole('button', { name: /^Easy/ }).click();
@@ -55,7 +55,7 @@ test("the scenarios' pictures load with their dialog, in the page's theme @long"
   await page.waitForLoadState('networkidle');
   expect(requested.join()).not.toContain('.webp');
   await swarm.scenarioButton.click();
-  for (const address of await picturesIn(page.getByRole('dialog'))) expect(address).toContain('.dark');
+  for (const address of await picturesIn(page.getByRole('dialog'), 13)) expect(address).toContain('.dark');
 });
 
 const essentials = paths[0]!.chapters[0]!.lessons;
