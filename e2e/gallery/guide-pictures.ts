@@ -1,4 +1,4 @@
-/** The pictures in the guides for students, teaching and presenting. */
+/** The pictures in the guides for students, their own application, teaching and presenting. */
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { ClassResultsPage, dropPaths, SAMPLE_FOLDER } from '../support/class-results.ts';
@@ -32,6 +32,20 @@ export const GUIDE_PICTURES: Record<string, Arrange> = {
 
   async incident(swarm) {
     await openLesson(swarm, 'incident-18-easy');
+    return swarm.page;
+  },
+
+  async 'my-app'(swarm) {
+    await swarm.open('./?start=my-app');
+    await press(swarm.page, 'Build and deploy');
+    await swarm.advanceUntil(
+      'the stack',
+      ({ services }) => services.filter(({ running }) => running).length === 3,
+      200,
+    );
+    await swarm.advance(30);
+    await swarm.page.getByRole('button', { name: 'Store it on NFS', exact: true }).waitFor({ timeout: 120_000 });
+    await swarm.page.getByText('Trying remedies').waitFor({ state: 'hidden', timeout: 120_000 });
     return swarm.page;
   },
 
