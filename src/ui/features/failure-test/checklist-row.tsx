@@ -43,7 +43,7 @@ export default function ChecklistRow(): JSX.Element {
       <ul
         aria-label={t`Promises`}
         aria-busy={isRunning}
-        className="flex min-w-0 flex-1 flex-wrap items-center gap-x-2 gap-y-1 pb-1"
+        className="flex min-w-0 flex-1 flex-wrap items-center gap-x-2 gap-y-1 pb-1 phone:justify-end"
       >
         {verdicts.map((verdict) => (
           <li key={verdict.id}>
