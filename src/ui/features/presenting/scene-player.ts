@@ -74,7 +74,9 @@ export async function reachStep(scene: Scene, steps: number, playback: Playback)
   send({ type: 'time', playing: false });
   if (scene.recording) {
     await openRecording(scene.recording);
-    return reachChapter(scene, scene.recording, steps, playback);
+    if (steps === 0) return reachChapter(scene, scene.recording, 0, playback);
+    // The last chapter is played, so that its commands are projected.
+    return playChapter(scene, scene.recording, steps - 1, { ...playback, skip: AbortSignal.abort() });
   }
   for (const text of scene.setup ?? []) {
     if (playback.abandon.aborted) return;
