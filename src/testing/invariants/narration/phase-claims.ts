@@ -211,8 +211,7 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
       'it has left': !hasLeft || isOutage(node, 'left', observation),
       ...entryClaims(node, hasLeft, isOldEntry, truth),
       'the managers count that many tasks': counted === tasks.length,
-      'that many run':
-        running === truth.tasks.filter((task) => truth.service(task.serviceId) && truth.executes(task)).length,
+      'that many run': truth.isRunningCount(truth.services, running),
     };
   },
   down: ({ node, seconds, tasks, hasLeft, isOldEntry, isHeldUp }, { truth, trace }, { startedAt }) => {

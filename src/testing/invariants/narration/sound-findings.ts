@@ -676,11 +676,17 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
     return { 'it is among the arguments': args?.some((word) => word.split('=')[0] === option) === true };
   },
   'port-not-published': ({ since, figures: { port } }, { truth, trace }) => ({
-    'that port was dialled': trace.has(since - 60 * SECOND, 'input.connection', ({ data }) =>
-      data.target.endsWith(`:${port}`),
-    ),
-    'the routing mesh does not publish it': !truth.services.some(({ endpoint }) =>
-      endpoint?.ports.some(({ publishedPort, publishMode }) => publishedPort === port && publishMode === 'ingress'),
+    'that port was dialled, and the routing mesh does not publish it for that protocol': trace.has(
+      since - 60 * SECOND,
+      'input.connection',
+      ({ data }) =>
+        data.target.endsWith(`:${port}`) &&
+        !truth.services.some(({ endpoint }) =>
+          endpoint?.ports.some(
+            ({ publishedPort, publishMode, protocol }) =>
+              publishedPort === port && publishMode === 'ingress' && protocol === data.protocol,
+          ),
+        ),
     ),
   }),
   'image-not-shared': ({ subject, figures: { holder, lacking } }, { trace }) => {

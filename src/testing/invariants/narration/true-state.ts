@@ -339,12 +339,16 @@ export class TrueState {
   };
 
   /** A container whose task this store lacks may be newer than the store or older, so it may count or not. */
-  isRunningCount({ id, spec }: Service, count: number): boolean {
-    const listed = this.tasks.filter((task) => task.serviceId === id && this.executes(task)).length;
+  isRunningCount(service: Service | readonly Service[], count: number): boolean {
+    const services = [service].flat();
+    const listed = this.tasks.filter(
+      (task) => services.some(({ id }) => task.serviceId === id) && this.executes(task),
+    ).length;
     if (count <= listed) return count === listed;
     const unlisted = this.containers().filter(
       ({ config, taskId }) =>
-        config.name.startsWith(`${spec.annotations.name}.`) && !this.manager?.store.get('task', taskId!),
+        services.some(({ spec }) => config.name.startsWith(`${spec.annotations.name}.`)) &&
+        !this.manager?.store.get('task', taskId!),
     );
     return count <= listed + unlisted.length;
   }
