@@ -75,7 +75,6 @@ export interface ProgramMismatch {
 
 /** A program asks for a variable or a secret's file. `given` is its service's similar variable, or all its secrets' files. */
 export interface SettingMismatch {
-  of: 'setting';
   is: 'variable' | 'secret';
   wanted: string;
   given: string[];

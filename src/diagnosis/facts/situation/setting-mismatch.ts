@@ -16,10 +16,8 @@ export function settingMismatchOf(
   if (variable && !variables.includes(variable)) {
     const isAlike = (name: string): boolean => suggestSpellings(variable, [name.trim().toUpperCase()]).length > 0;
     const given = variables.filter(isAlike);
-    return given.length === 1 ? { of: 'setting', is: 'variable', wanted: variable, given } : undefined;
+    return given.length === 1 ? { is: 'variable', wanted: variable, given } : undefined;
   }
   const [wanted] = (MISSING.test(log) && SECRET_FILE.exec(log)) || [];
-  return wanted && !secretFiles.includes(wanted)
-    ? { of: 'setting', is: 'secret', wanted, given: [...secretFiles] }
-    : undefined;
+  return wanted && !secretFiles.includes(wanted) ? { is: 'secret', wanted, given: [...secretFiles] } : undefined;
 }

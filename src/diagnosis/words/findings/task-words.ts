@@ -6,8 +6,8 @@ import type { ExitFigures } from '../../../protocol/finding.ts';
 import { memoryAdvice, wrongPlatformAdvice } from '../container-remedies.ts';
 import { errorText } from '../docker-terms.ts';
 import { isIntroduced } from '../introduced-terms.ts';
-import { explainMismatch } from '../mismatches/mismatch-text.ts';
 import { explainLoopback } from './loopback-words.ts';
+import { explainSetting } from './setting-words.ts';
 import { type Explanation, explanationOf } from './words.ts';
 
 /** The errors of common resolvers and servers for a name that DNS does not know. */
@@ -52,7 +52,7 @@ export function exitExplanation({ reason, log, node, variable, setting, error: m
       return { cause: t`Swarm stopped it as unhealthy.` };
     case 'error': {
       if (loopbackErrorIn(log)) return { ...explainLoopback(), details: t`Its log says: “${log}”` };
-      if (setting) return { ...explainMismatch(setting), details: t`Its log says: “${log}”` };
+      if (setting) return { ...explainSetting(setting), details: t`Its log says: “${log}”` };
       if (variable)
         return {
           cause: t`Its log asks for the variable \`${variable}\`: “${log}”`,

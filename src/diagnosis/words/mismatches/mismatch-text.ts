@@ -10,7 +10,6 @@ import type {
   NameMismatch,
   ProgramMismatch,
   ScopeMismatch,
-  SettingMismatch,
 } from '../../../protocol/mismatch.ts';
 import type { Explanation } from '../findings/words.ts';
 import { code, shortList } from '../wording.ts';
@@ -27,8 +26,6 @@ export function explainMismatch(mismatch: Exclude<Mismatch, FileMismatch | Scope
       return explainAddress(mismatch.refusal);
     case 'program':
       return explainProgram(mismatch);
-    case 'setting':
-      return explainSetting(mismatch);
   }
 }
 
@@ -132,25 +129,5 @@ function explainProgram({ first, needsShell }: ProgramMismatch): Explanation {
   return {
     cause: t`The quoted ${word} is taken as one program's name, so split it into separate words.`,
     remedy: t`On a command line, remove the quotes. In a list, give the program and each argument an item of its own.`,
-  };
-}
-
-function explainSetting({ is, ...mismatch }: SettingMismatch): Explanation {
-  const [wanted, given] = [code(mismatch.wanted), shortList(mismatch.given.map((name) => code(name.trim())))];
-  if (is === 'secret')
-    return {
-      cause: given
-        ? t`It looks for ${wanted}, but its service has only ${given}.`
-        : t`It looks for ${wanted}, but its service has no secret.`,
-      remedy: t`Correct the path, or give the service that secret: list it under \`secrets\` in the stack file, or attach it with \`docker service update --secret-add\`.`,
-    };
-  if (given === wanted)
-    return {
-      cause: t`It asks for ${wanted}, but a space has become part of that variable's name.`,
-      remedy: t`Write \`NAME=value\` without spaces around the equals sign.`,
-    };
-  return {
-    cause: t`It asks for ${wanted}, but its service sets ${given}.`,
-    remedy: t`Rename that variable to ${wanted}.`,
   };
 }
