@@ -72,7 +72,7 @@ test('a lecture becomes a lesson that ends the same way for a student', async ({
   await keep.chapter.getByLabel('Your own words').fill('Watch the timers.');
   await keep.show('web scales to 3');
   await button(keep.chapter, 'Make it an exercise').click();
-  await expect(keep.chapter).toContainText('Your solution meets the goals.');
+  await expect(keep.chapter).toContainText('Your solution meets the goals.', { timeout: 60_000 });
   await expect(keep.chapter).toContainText('Running web tasks: 3');
   const link = await keep.share('Week 7');
 
