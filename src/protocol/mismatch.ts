@@ -5,8 +5,7 @@
 import type { ContainerRefusal, Workload } from './connection-view.ts';
 import type { EventId, Micros } from './events.ts';
 
-export type Mismatch =
-  LoginMismatch | NameMismatch | AddressMismatch | ProgramMismatch | SettingMismatch | FileMismatch | ScopeMismatch;
+export type Mismatch = LoginMismatch | NameMismatch | AddressMismatch | ProgramMismatch | FileMismatch | ScopeMismatch;
 
 /** `owner` is a service, a container or a host. `place` is its variable, option or secret that has the value. */
 export interface ValueSource {
