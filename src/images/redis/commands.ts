@@ -117,7 +117,10 @@ function finish(call: Call<RedisState>): Reply {
   return note ? { raw: `${note.split('\r\n')[0]}\r\n` } : replies.map((raw) => ({ raw }));
 }
 
-/** Returns the keys that a command assigns, even if they had that value before. */
+/**
+ * Returns the keys that a command assigns, even if they had that value before.
+ * Simplified: any other write that leaves a value as it was, such as `INCRBY n 0`, goes unnoticed.
+ */
 function assignedKeys(name: string, args: readonly string[]): readonly string[] {
   if (name === 'MSET') return args.filter((_, index) => index % 2 === 0);
   return /^(SET|P?SETEX|GETSET|HM?SET|LSET)$/.test(name) ? args.slice(0, 1) : [];
