@@ -1,5 +1,5 @@
 // @module-tag slow
-/** What the numbered samples of 3.0.0 do not show: a link without its needed values, and a kept lecture. */
+/** Opens two samples of 3.0.0: a link without its needed values, and a kept lecture. */
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { readLessonFile } from '../../course/format/lesson-formats.ts';
