@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { expect, test, vi } from 'vitest';
 import { draftOf, planOf } from '../../course/keep/draft.ts';
 import { sha256 } from '../../lib/sha256.ts';
@@ -6,7 +6,6 @@ import { mask } from '../../node/watch/mask-objects.ts';
 import type { MaskedAs } from '../../protocol/import.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { create, leaks, open, share } from '../../testing/fixtures/leaks.ts';
-import { longUnless } from '../../testing/fixtures/sample.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 
@@ -78,7 +77,7 @@ function valueSource(seed: number): (isWord: boolean) => { value: string; parts:
 }
 
 for (const seed of [1, 2, 3])
-  test(`no planted value leaves by any exit (seed ${seed})`, longUnless(seed === 1), async () => {
+  test(`no planted value leaves by any exit (seed ${seed})`, async () => {
     const { port, swarm } = await open();
     const next = valueSource(seed);
     const [values, commands, screens]: [string[], string[], string[]] = [[], [], []];

@@ -52,10 +52,8 @@ describe('a machine', () => {
     ],
   ])('runs %s', (source, result) => expect(run(source)).toBe(result));
 
-  it.each(['for (;;) try { for (;;); } catch {}', '/(a+)+b/.test("a".repeat(50))'])(
-    'stops %s',
-    { tags: ['long'] },
-    (source) => expect(run(source)).toBe('endless'),
+  it.each(['for (;;) try { for (;;); } catch {}', '/(a+)+b/.test("a".repeat(50))'])('stops %s', (source) =>
+    expect(run(source)).toBe('endless'),
   );
 
   it.each(['while (true) {}', 'let isDone = false; const ready = () => isDone; while (!ready()) {}'])(

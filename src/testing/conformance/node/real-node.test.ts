@@ -21,7 +21,7 @@ async function compare(sample, addresses = {}) {
 describe.skipIf(process.platform !== 'linux')('a program behaves as on real Node.js', () => {
   it.each(samples.filter((sample) => !needsDatabase(sample)))('$name', (sample) => compare(sample));
 
-  describe.skipIf(!canRunDatabases())('with real databases', { tags: 'long' }, () => {
+  describe.skipIf(!canRunDatabases())('with real databases', () => {
     let databases: Databases;
     beforeAll(async () => {
       databases = await startDatabases();
@@ -34,7 +34,6 @@ describe.skipIf(process.platform !== 'linux')('a program behaves as on real Node
 
 it.each(['crypto', 'fs', 'fs/promises', 'http', 'os', 'path', 'util'])(
   'knows every name of node:%s, so that a missing one is reported as our gap',
-  { tags: 'long' },
   (name) => {
     const real = Object.entries(createRequire(import.meta.url)(name)).filter(([key, value]) => key[0] !== '_' && value);
     expect(realNames[name].split(' ')).toEqual(expect.arrayContaining(real.map(([key]) => key)));
