@@ -255,6 +255,13 @@ export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): 
       route(context, state, token, (bareToken) => (p, c, s) => p.chunk?.(c, s, bareToken, body)),
     closed: (context, state, token) =>
       route(context, state, token, (bareToken) => (p, c, s) => p.closed?.(c, s, bareToken)),
+    accept(context, state, incoming) {
+      let isAccepted = false;
+      inServer(context, state, (p, c, s) => {
+        isAccepted = p.accept?.(c, s, incoming) ?? false;
+      });
+      return isAccepted;
+    },
     request: (context, state, incoming) =>
       (state.launcher.server ? inServer : inShell)(context, state, (p, c, s) => p.request?.(c, s, incoming)),
     release: ({ launcher: { server } }) => void (server && programNamed(server.name).release?.(server.state)),

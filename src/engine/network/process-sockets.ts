@@ -74,6 +74,8 @@ function socketsOf(
     respond: (connection, response) => fabric.respond(connection, response),
     reportLogin: (connection, refusal) => fabric.reportLogin(connection, refusal),
     push: (connection, body) => fabric.push(connection, body),
+    write: (connection, bytes, summary = '') => fabric.write(connection, bytes, summary),
+    end: (connection) => fabric.end(connection),
     hangUp: (connection, side) => {
       const origin = fabric.state.flows.get(connection)?.origin;
       const isClient = origin?.kind === 'container' && origin.machine === machine && origin.container === container;

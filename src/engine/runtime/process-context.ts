@@ -242,6 +242,8 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
     respond: sockets.respond,
     reportLogin: sockets.reportLogin,
     push: sockets.push,
+    write: sockets.write,
+    end: sockets.end,
     isOpen: sockets.isOpen,
     hangUp: (connection, side) => {
       process.connections = process.connections.filter((one) => one !== connection);

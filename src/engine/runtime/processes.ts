@@ -140,14 +140,20 @@ export class Processes {
 
   private request(container: Container, incoming: IncomingRequest): void {
     const { port, protocol } = incoming;
-    if (incoming.request.connectOnly)
+    const { connectOnly, bytes } = incoming.request;
+    if (connectOnly && bytes === undefined)
       return this.network.sockets(container).respond(incoming.connection, textResponse(''));
     const listener = container.listening.find((one) => one.port === port && one.protocol === protocol);
     // A server that has stopped listening has closed its idle connections too.
     if (!listener && incoming.request.keepAlive) return this.network.sockets(container).hangUp(incoming.connection);
-    const process = container.processes.find(({ number }) => number === listener?.process);
+    // Its streams stay open. Simplified: only those of the main process.
+    const owner = listener?.process ?? (bytes === undefined ? undefined : 0);
+    const process = container.processes.find(({ number }) => number === owner);
     if (process && !this.contexts.has(process)) this.contexts.set(process, this.context(container, process));
-    this.run(container, process, (program, context, state) => program.request?.(context, state, incoming));
+    this.run(container, process, (program, context, state) => {
+      if (!connectOnly) program.request?.(context, state, incoming);
+      else if (!program.accept?.(context, state, incoming)) context.sockets.write(incoming.connection, '');
+    });
   }
 
   /**

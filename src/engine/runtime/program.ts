@@ -178,6 +178,8 @@ export interface Program<State = unknown> {
   /** Frees what it keeps outside its state, which is not used again. This only saves time and memory. */
   release?(state: State): void;
   timer?(context: ProgramContext, state: State, kind: string): void;
+  /** Handles the opening of a stream. Returns true if it answers with `sockets.write`, now or later. */
+  accept?(context: ProgramContext, state: State, incoming: IncomingRequest): boolean;
   /** Handles a request on a listening port. The program answers with `sockets.respond`. */
   request?(context: ProgramContext, state: State, incoming: IncomingRequest): void;
   /** Receives the result of `sockets.connect` or `send`. */

@@ -4,6 +4,7 @@
  * chose.
  */
 
+import type { Bytes } from '../../lib/bytes.ts';
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { DropDetail } from '../../protocol/hop-rules.ts';
 import type { LoginMismatch } from '../../protocol/mismatch.ts';
@@ -21,10 +22,12 @@ export interface AppRequest extends Readonly<CallRequest> {
   readonly connectOnly?: true | 'guessed';
   /** A container may be stopped if it fails, so no stand-in on its way makes a guessed call. Proxies pass this on. */
   readonly isCheck?: true;
+  /** Set on a stream (`flows/streams.ts`), whose opening is `connectOnly`. `body` is then only a summary for display. */
+  readonly bytes?: Bytes;
 }
 
-/** A server's response. Text protocols use status 0. */
-export type AppResponse = Readonly<CallAnswer>;
+/** A server's response. Text protocols use status 0. Without `bytes`, it is the last that a stream carries. */
+export type AppResponse = Readonly<CallAnswer> & { readonly bytes?: Bytes };
 
 /** A connection target: a name or address, and a port (0 for ICMP). */
 export type FlowTarget = FlowGoal;
@@ -110,7 +113,7 @@ export interface IncomingRequest {
 }
 
 export interface ConnectOptions {
-  /** The client's timeout. The default is one minute. */
+  /** The client's timeout for each request, and on a stream only for the opening. The default is one minute. */
   readonly timeout?: Micros;
   /** Keeps the connection, for `send` and for what the server pushes. */
   readonly hold?: boolean;
@@ -146,6 +149,13 @@ export interface Sockets {
   reportLogin?(connection: number, refusal: LoginRefusal | null): void;
   /** Pushes data on a held connection. The client receives it in `chunk`. */
   push(connection: number, body: string): void;
+  /**
+   * Sends bytes to the client of a stream. The first write after a request is its answer, which is shown as `summary`. The
+   * client's next bytes wait for it, so a server that has nothing to say writes no bytes.
+   */
+  write(connection: number, bytes: Bytes, summary?: string): void;
+  /** Tells the server of a stream that the client has no more to send. `closed` follows. */
+  end(connection: number): void;
   /** Ends a connection, from either side. A container that is connected to itself acts as the client, unless it says so. */
   hangUp(connection: number, side?: 'server'): void;
   /** Returns false once a connection has ended. `hungUp` does not report a client's timeout unless it was held. */

@@ -83,6 +83,13 @@ export function waitingProgram(catalogue: Catalogue): Program<WaitState> {
       return state;
     },
     timer: (context, state, kind) => within(context, state, (inner, own, its) => inner.timer?.(own, its, kind)),
+    accept(context, state, incoming) {
+      let isAccepted = false;
+      within(context, state, (inner, own, its) => {
+        isAccepted = inner.accept?.(own, its, incoming) ?? false;
+      });
+      return isAccepted;
+    },
     request: (context, state, incoming) =>
       within(context, state, (inner, own, its) => inner.request?.(own, its, incoming)),
     answer: (context, state, token, result) =>

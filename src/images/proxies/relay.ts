@@ -2,7 +2,8 @@
  * The forwarding that nginx, HAProxy and Traefik share. It passes a client's request to an upstream server over a new
  * connection, and the answer back. If the client asks to keep its connection open (`hold`), the two connections are
  * paired as a tunnel, unless they carry HTTP requests that the proxy reads one by one.
- * Simplified: each request opens a new upstream connection, and one timeout covers connecting and waiting.
+ * Simplified: each request opens a new upstream connection, and one timeout covers connecting and waiting. A stream of
+ * bytes has it only for connecting.
  */
 
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';

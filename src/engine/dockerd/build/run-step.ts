@@ -144,7 +144,7 @@ export function contextOf(
     },
     sockets: {
       ...{ listen: ignore, unlisten: ignore, respond: ignore, push: ignore, hangUp: ignore },
-      ...{ connect: () => 0, send: ignore, resolve: ignore },
+      ...{ connect: () => 0, send: ignore, write: ignore, end: ignore, resolve: ignore },
     },
     network: { interfaces: [], nameserver: '' },
     swarmStore: null,

@@ -46,6 +46,7 @@ export class AddressFallback {
     const { choice, remote } = flow;
     const [address, ...left] = choice?.left ?? [];
     if (!choice || !remote || address === undefined || flow.server || !UNREACHED.has(reason)) return false;
+    if (flow.stream && flow.answeredBy !== null) return false;
     for (const [id, transit] of this.state.transits) if (transit.flow === flow.id) this.state.transits.delete(id);
     choice.tried.push({ address: remote.address, reason, took: this.kernel.now - choice.since });
     choice.left = left;

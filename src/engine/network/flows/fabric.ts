@@ -60,6 +60,7 @@ import { RequestTap } from './request-tap.ts';
 import { RequestTraces } from './request-traces.ts';
 import { restartAtClient, scheduleRetransmission } from './retransmission.ts';
 import { type HopInfo, routeStep, type StepResult } from './routing.ts';
+import { inOrder, newStream, numberPacket } from './streams.ts';
 import { Wires } from './wires.ts';
 
 /** Delay between two hops within one machine, for traced flows. */
@@ -184,6 +185,7 @@ export class Fabric {
       title: titleOf(payload),
       hello: payload.tls,
       hold: request.hold ?? false,
+      stream: payload.bytes === undefined ? null : newStream(),
       idleLimit: request.idleLimit,
       traced: request.traced,
       isOwn: request.isOwn ?? false,
@@ -258,9 +260,16 @@ export class Fabric {
     if (payload.keepAlive && flow.origin.kind !== 'container') this.traces.opened(flow, payload, this.kernel.now);
     else this.traces.asked(flow, payload, this.kernel.now);
     this.kernel.cancel(flow.timer);
-    flow.timer = this.kernel.schedule(flow.timeout, 'flow.timeout', 'world', id);
+    // TCP waits for a server's answer as long as that takes.
+    if (!flow.stream) flow.timer = this.kernel.schedule(flow.timeout, 'flow.timeout', 'world', id);
     flow.state = 'out';
     this.sendPacket(flow, 'out', { kind: 'question', payload });
+  }
+
+  /** Sends the client's FIN on a stream. */
+  end(id: number): void {
+    const flow = this.state.flows.get(id);
+    if (flow) this.sendPacket(flow, 'out', { kind: 'close' });
   }
 
   /** Closes a flow from the client's side. */
@@ -383,6 +392,14 @@ export class Fabric {
     if (flow?.hold && flow.server) this.sendPacket(flow, 'back', { kind: 'push', body });
   }
 
+  /** Sends a server's bytes on a stream: as the answer if one is due, or else pushed. */
+  write(id: number, bytes: string, summary: string): void {
+    const flow = this.state.flows.get(id);
+    if (!flow?.server) return;
+    if (flow.state === 'serving') this.respond(id, { status: 0, headers: {}, body: summary, bytes });
+    else if (bytes !== '') this.push(id, bytes);
+  }
+
   /** Closes the connection from the server's side. */
   hangUp(id: number): void {
     const flow = this.state.flows.get(id);
@@ -434,8 +451,9 @@ export class Fabric {
 
   /** Sends a later packet of a connection, which follows its established route. */
   private sendPacket(flow: Flow, way: Transit['way'], content: PacketContent): void {
-    const { id } = startTransit(this.state, this.kernel.cause, flow, way, content, null);
-    this.kernel.schedule(0, 'flow.step', 'world', id);
+    const transit = startTransit(this.state, this.kernel.cause, flow, way, content, null);
+    numberPacket(flow, transit);
+    this.kernel.schedule(0, 'flow.step', 'world', transit.id);
   }
 
   /** Replies to a packet that has reached its end, which is the cause of the reply. */
@@ -492,7 +510,7 @@ export class Fabric {
     }
     // `transit.at` counts up through the legs on the way out, and down on the way back. Past either end it has arrived.
     const leg = transit.at < 0 ? undefined : flow.legs[transit.at];
-    if (!leg) return transit.way === 'out' ? this.arrivedAgain(flow, transit) : this.arrivedBack(flow, transit);
+    if (!leg) return this.arrived(flow, transit);
     const wire = leg.wire && this.wires.directed(leg.wire, transit.way);
     this.hops.passedBy(flow, transit, leg, wire);
     if (wire) return this.wires.transmit(flow, transit, wire);
@@ -581,12 +599,29 @@ export class Fabric {
     return this.replyTo(flow, transit, { kind: 'answer', response });
   }
 
-  /** Handles a later packet that has reached the server's end of an open connection. */
-  private arrivedAgain(flow: Flow, transit: Transit): StepResult {
-    if (transit.content.kind !== 'question') return 'end';
-    if (!flow.server) return this.replyTo(flow, transit, { kind: 'refusal', reason: 'connection reset' });
-    this.ask(flow, transit);
+  /** Handles a packet that has followed its connection's route to the end. */
+  private arrived(flow: Flow, transit: Transit): StepResult {
+    for (const due of inOrder(flow, transit)) {
+      if (!this.state.flows.has(flow.id)) break;
+      if (due.way === 'out') this.arrivedAgain(flow, due);
+      else this.arrivedBack(flow, due);
+    }
     return 'end';
+  }
+
+  /** Handles a later packet that has reached the server's end of an open connection. */
+  private arrivedAgain(flow: Flow, transit: Transit): void {
+    if (!flow.server) this.replyTo(flow, transit, { kind: 'refusal', reason: 'connection reset' });
+    else if (transit.content.kind === 'close') this.endedByClient(flow, transit);
+    else this.ask(flow, transit);
+  }
+
+  /** Simplified: a stream does not stay half open. The server can only write what it has to say at once. */
+  private endedByClient(flow: Flow, transit: Transit): void {
+    this.notifyServer(flow, { kind: 'hung-up', connection: flow.id }, transit.cause);
+    if (!flow.server) return;
+    flow.server = null;
+    this.replyTo(flow, transit, { kind: 'close' });
   }
 
   /** Hands the request to the server's program. */
@@ -624,7 +659,7 @@ export class Fabric {
     }
   }
 
-  private arrivedBack(flow: Flow, { content, cause }: Transit): StepResult {
+  private arrivedBack(flow: Flow, { content, cause }: Transit): void {
     this.kernel.because(cause, () => {
       if (content.kind === 'answer') this.answered(flow, content.response);
       else if (content.kind === 'refusal') this.failed(flow, content.reason);
@@ -637,7 +672,6 @@ export class Fabric {
         this.notifyClosed(flow, cause);
       }
     });
-    return 'end';
   }
 
   private notifyClosed(flow: Flow, cause: EventId): void {
@@ -686,10 +720,11 @@ export class Fabric {
       flow.serverError = response.status;
       this.blameBackend(flow);
     }
-    if (flow.hold && server) {
+    // A stream outlives its server until the FIN arrives, which may follow further bytes.
+    if (flow.hold && (server || response.bytes !== undefined)) {
       this.kernel.cancel(flow.timer);
       flow.state = 'held';
-      if (flow.idleLimit !== undefined) {
+      if (server && flow.idleLimit !== undefined) {
         const limit = Math.min(flow.idleLimit, this.host.keepAliveOf(server.machine, server.container) ?? Infinity);
         flow.timer = this.kernel.schedule(limit, 'flow.idle', 'world', flow.id);
       }

@@ -39,6 +39,7 @@ import type { RecentRequests } from './recent-requests.ts';
 import type { RequestHistoryState } from './request-history.ts';
 import { initialTally, type RequestTally } from './request-tally.ts';
 import type { FlowTracing, RequestTrace } from './request-traces.ts';
+import type { StreamState } from './streams.ts';
 import type { TypedRequests } from './typed-requests.ts';
 
 /** A packet's current addresses and ports. */
@@ -131,6 +132,8 @@ export interface Transit {
   attempts: number;
   /** ID of the message that last carried it over a wire. Null before the first. */
   message: number | null;
+  /** Its place in a stream. */
+  sequence?: number;
 }
 
 /** One TCP connection, datagram or ping, with its current request. */
@@ -144,6 +147,8 @@ export interface Flow {
   readonly hello: AppRequest['tls'];
   /** The connection stays open after an answer. */
   readonly hold: boolean;
+  /** Null unless it carries bytes. */
+  readonly stream: StreamState | null;
   /** A connection that is kept open (`hold`) ends after this much idle time. */
   readonly idleLimit: Micros | undefined;
   /** It emits an event for each hop. */

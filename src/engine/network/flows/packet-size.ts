@@ -44,7 +44,8 @@ function mtuOf({ mtu }: MachineHardware): number {
 function dataBytes(protocol: Transport, content: PacketContent): number {
   if (content.kind === 'push') return content.body.length;
   if (content.kind !== 'question' && content.kind !== 'answer') return 0;
-  const { headers, body } = content.kind === 'question' ? content.payload : content.response;
+  const { headers, body, bytes } = content.kind === 'question' ? content.payload : content.response;
+  if (bytes !== undefined) return bytes.length;
   if (protocol === 'icmp') return Number(headers[PING_SIZE_HEADER] ?? USUAL_PING_BYTES);
   const path = content.kind === 'question' ? content.payload.path : '';
   return Object.entries(headers).reduce(

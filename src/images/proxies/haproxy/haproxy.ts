@@ -5,7 +5,7 @@ import { isIpv4 } from '../../../lib/subnets.ts';
 import { endsOnSignal, imageParts } from '../../servers/http-server.ts';
 import { durationOf, notModelled } from '../messages.ts';
 import { exchangeOf, tunnelHandlers, tunnelled } from '../relay.ts';
-import { type HaproxyConfig, loadConfig, settingOf, wordAfter } from './config.ts';
+import { type HaproxyConfig, isHttp, loadConfig, settingOf, wordAfter } from './config.ts';
 import { type Balancer, serve, serverAnswered } from './requests.ts';
 import { assignAddresses, checkInterval, finishCheck, logLine, type Server, serversOf, startCheck } from './servers.ts';
 import { exampleRoutes, keepAliveIn } from './sites.ts';
@@ -52,6 +52,11 @@ export const haproxy: Program<HaproxyState> = {
       context.exit(wantsVersion ? 0 : 1);
     }
     return state;
+  },
+  accept(context, state, incoming) {
+    const isRelayed = state.config.listeners.some(({ port, frontend }) => port === incoming.port && !isHttp(frontend));
+    if (isRelayed) serve(context, state, incoming);
+    return isRelayed;
   },
   request(context, state, incoming) {
     if (!tunnelled(context, state, incoming)) serve(context, state, incoming);

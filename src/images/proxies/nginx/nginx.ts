@@ -11,8 +11,8 @@ import { endsOnSignal, variable } from '../../servers/http-server.ts';
 import { nginxVersion, nginx as staticNginx } from '../../servers/web.ts';
 import { durationOf, notModelled } from '../messages.ts';
 import { endpointOf, exchangeOf, tunnelHandlers, tunnelled } from '../relay.ts';
-import { isImageDefault, loadConfig, MAIN_FILE, type NginxConfig, namesToResolve } from './config.ts';
-import { DNS_TTL, DYNAMIC, logLine, type Site, serve, upstreamAnswered } from './requests.ts';
+import { isImageDefault, loadConfig, MAIN_FILE, type NginxConfig, namesToResolve, serversOn } from './config.ts';
+import { DNS_TTL, DYNAMIC, isStream, logLine, type Site, serve, upstreamAnswered } from './requests.ts';
 import { exampleRoutes, keepAliveIn } from './sites.ts';
 import { ConfigError, filesNamed, named, parameter, setting } from './syntax.ts';
 import { peerOf, peersOf } from './upstreams.ts';
@@ -76,6 +76,11 @@ export const nginx: Program<NginxState> = {
   keepAlive: ({ site }) => keepAliveIn(site?.config.servers[0]?.scope ?? []),
   routes: ({ site }) => (site ? exampleRoutes(site.config) : undefined),
   upstreams: ({ site }) => site?.config.upstreams.map(({ host, port }) => ({ host, port })),
+  accept(context, { site }, incoming) {
+    if (!site || !serversOn(site.config.servers, incoming.port).some(isStream)) return false;
+    serve(context, site, incoming);
+    return true;
+  },
   request(context, { site }, incoming) {
     if (!site) staticNginx.request?.(context, {}, incoming);
     else if (!tunnelled(context, site, incoming)) serve(context, site, incoming);

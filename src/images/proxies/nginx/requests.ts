@@ -105,7 +105,7 @@ export function serve(context: ProgramContext, site: Site, incoming: IncomingReq
   act(context, site, visit, route(context, visit));
 }
 
-function isStream({ scope }: Visit): boolean {
+export function isStream({ scope }: Pick<Visit, 'scope'>): boolean {
   return scope[0]!.name === 'stream';
 }
 
