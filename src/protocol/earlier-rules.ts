@@ -5,7 +5,7 @@
 import type { Start } from './start.ts';
 
 /** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
-export const ENGINE_VERSION = 17;
+export const ENGINE_VERSION = 18;
 
 /** Each earlier rule, with the first version that no longer had it. Saved work holds these names. */
 const ENDED_IN = {
@@ -60,6 +60,8 @@ const ENDED_IN = {
   standInCode: 17,
   /** A real password hash accepted any password, and a container or service failed if its random name was taken. */
   uncheckedHashesAndNames: 17,
+  /** Redis read its snapshot despite `appendonly`, took no timed snapshots, and accepted any value for either. */
+  lenientDefaults: 18,
 } as const;
 
 /** The background clients' timeout under `impatientClients`. */

@@ -22,7 +22,8 @@ import {
   wrongCount,
 } from './keyspace.ts';
 import { LIST_COMMANDS, type Lists } from './lists.ts';
-import { isInGroup, NEWEST, type Settings, save } from './settings.ts';
+import { isAppendOnly, type Persistent, saveSnapshot, writeAppendOnly } from './persistence.ts';
+import { isInGroup, NEWEST, problemWith } from './settings.ts';
 import { STRING_COMMANDS } from './strings.ts';
 
 interface Client {
@@ -36,12 +37,9 @@ interface Client {
   subscriptions?: string[];
 }
 
-export interface RedisState extends Lists {
-  settings: Settings;
+export interface RedisState extends Lists, Persistent {
   /** The connections that have something to remember. */
   clients: Map<number, Client>;
-  /** Set by a command that may have changed the data. */
-  hasWritten?: boolean;
 }
 
 function clientOf({ state, connection }: Call<RedisState>): Client {
@@ -53,14 +51,21 @@ const textOf = (value: Value | undefined): string =>
 
 /** The other commands of Redis 7, by family. Any name beyond these is unknown to the real server too. */
 const OTHER_COMMANDS =
-  /^(H(RANDFIELD|SCAN|STRLEN|P?EXPIRE\w*|P?TTL|PERSIST)|S((DIFF|INTER|UNION)\w+|MOVE|SCAN)|(B?Z|X|GEO|PF|BIT)[A-Z]{2,}|B?L(INSERT|MPOP|POS|PUSHX)|RPUSHX|S(UN)?SUBSCRIBE|SPUBLISH|PUBSUB|P?(EXPIRETIME|SYNC)|[GS]ET(BIT|RANGE)|GETEX|MSETNX|EVAL\w*|FCALL\w*|RENAMENX|ACL|BGREWRITEAOF|CLIENT|CLUSTER|COMMAND|COPY|DEBUG|DUMP|FAILOVER|FUNCTION|HELLO|LASTSAVE|LATENCY|LCS|LOLWUT|MEMORY|MIGRATE|MODULE|MONITOR|MOVE|OBJECT|RANDOMKEY|READONLY|READWRITE|REPLICAOF|RESET|RESTORE|SCRIPT|SENTINEL|SHUTDOWN|SLAVEOF|SLOWLOG|SORT|SWAPDB|TOUCH|WAIT\w*|\w+\.\w+)$/;
+  /^(H(RANDFIELD|SCAN|STRLEN|P?EXPIRE\w*|P?TTL|PERSIST)|S((DIFF|INTER|UNION)\w+|MOVE|SCAN)|(B?Z|X|GEO|PF|BIT)[A-Z]{2,}|B?L(INSERT|MPOP|POS|PUSHX)|RPUSHX|S(UN)?SUBSCRIBE|SPUBLISH|PUBSUB|P?(EXPIRETIME|SYNC)|[GS]ET(BIT|RANGE)|GETEX|MSETNX|EVAL\w*|FCALL\w*|RENAMENX|ACL|CLIENT|CLUSTER|COMMAND|COPY|DEBUG|DUMP|FAILOVER|FUNCTION|HELLO|LASTSAVE|LATENCY|LCS|LOLWUT|MEMORY|MIGRATE|MODULE|MONITOR|MOVE|OBJECT|RANDOMKEY|READONLY|READWRITE|REPLICAOF|RESET|RESTORE|SCRIPT|SENTINEL|SHUTDOWN|SLAVEOF|SLOWLOG|SORT|SWAPDB|TOUCH|WAIT\w*|\w+\.\w+)$/;
 
 /** Simplified: each section has only its first few fields. */
 function info({ context, state }: Call<RedisState>, asked = 'all'): Reply {
   const keys = Object.keys(state.values).length;
   const sections = Object.entries({
     Server: [`redis_version:${imageVersion(context, NEWEST)}`, `tcp_port:${state.settings.port}`],
-    Persistence: ['loading:0', `aof_enabled:${Number(state.settings.appendonly === 'yes')}`],
+    Persistence: [
+      'loading:0',
+      `rdb_changes_since_last_save:${state.changes}`,
+      `aof_enabled:${Number(isAppendOnly(state.settings))}`,
+      'aof_rewrite_in_progress:0',
+      'aof_rewrite_scheduled:0',
+      'aof_last_bgrewrite_status:ok',
+    ],
     ...(!isInGroup(state.settings) && { Replication: ['role:master', 'connected_slaves:0'] }),
     Keyspace: keys > 0 ? [`db0:keys=${keys},expires=${Object.keys(state.expires).length},avg_ttl=0`] : [],
   }).filter(([name]) => new RegExp(`^(${name}|all|default|everything)$`, 'i').test(asked));
@@ -94,11 +99,15 @@ function refuseLogin({ context, connection }: Omit<Call, 'name'>, refusal: Login
   return refuse(message);
 }
 
-function config({ state }: Call<RedisState>, verb: string, setting = '', value = ''): Reply {
+function config({ state }: Call<RedisState>, verb: string, word = '', value = ''): Reply {
+  const setting = word.toLowerCase();
   const known = verb.toUpperCase() === 'GET' ? ownValue(state.settings, setting) : undefined;
   if (known !== undefined) return [setting, known];
   if (verb.toUpperCase() !== 'SET') throw new NotSimulated(`${verb} ${setting}`.trim());
+  const problem = problemWith(setting, value);
+  if (problem) refuse(`ERR CONFIG SET failed (possibly related to argument '${setting}') - ${problem}`);
   state.settings = { ...state.settings, [setting]: value };
+  state.hasWritten = true;
   return OK;
 }
 
@@ -171,13 +180,21 @@ const SERVER_COMMANDS: Commands<RedisState> = {
   SELECT: [1, 'reads', (_, database) => (database === '0' ? OK : lacking(database))],
   AUTH: [-1, 'reads', logIn],
   TIME: [0, 'reads', ({ context }) => [String(Math.floor(nowMs(context) / 1000)), String(context.now % 1_000_000)]],
-  SAVE: [0, 'reads', ({ context, state }) => (save(context, state) ? OK : refuse('ERR'))],
+  SAVE: [0, 'reads', ({ context, state }) => (saveSnapshot(context, state) ? OK : refuse('ERR'))],
   BGSAVE: [
     'any',
     'reads',
     ({ context, state }) => {
-      save(context, state);
+      saveSnapshot(context, state);
       return status('Background saving started');
+    },
+  ],
+  BGREWRITEAOF: [
+    0,
+    'reads',
+    ({ context, state }) => {
+      writeAppendOnly(context, state);
+      return status('Background append only file rewriting started');
     },
   ],
   CONFIG: [-1, 'reads', config],
@@ -244,9 +261,13 @@ export function runCommand(
       client.queued!.push([word, ...args]);
       return encoded(status('QUEUED'));
     }
-    if (access === 'writes') state.hasWritten = true;
     const reply = run({ context, state, connection, isHeld, name }, ...(args as [string]));
-    if (access === 'writes') touchWatched(state, reply === null ? [] : assignedKeys(name, args));
+    // A worker that polls an empty list changes nothing.
+    if (access === 'writes' && !(name.includes('POP') && (reply ?? NO_LIST) === NO_LIST)) {
+      state.hasWritten = true;
+      state.changes++;
+      touchWatched(state, reply === null ? [] : assignedKeys(name, args));
+    }
     return reply === undefined ? undefined : encoded(reply);
   } catch (error) {
     if (isQueued) client.isSpoiled = true;

@@ -1,6 +1,5 @@
 /**
  * Redis. A request is one inline command, and the response is RESP. A first line `AUTH PASSWORD` logs the request in.
- * Data is saved on shutdown, unless `save` is empty, and with `appendonly yes` after every write.
  * A `swarmscope:` note is a line before the reply. A command that is not simulated gets only the note.
  */
 
@@ -8,16 +7,26 @@ import type { Program } from '../../engine/runtime/program.ts';
 import { type FlowFailureReason, type FlowTarget, textResponse } from '../../engine/runtime/sockets.ts';
 import { memoized } from '../../lib/memoized.ts';
 import { listenAt } from '../servers/bind-address.ts';
-import { foreignData, noteOptions } from '../servers/data-file.ts';
+import { noteOptions } from '../servers/data-file.ts';
 import { imageVersion } from '../servers/http-server.ts';
 import { keyCounts } from '../servers/stored-data.ts';
 import { type RedisState, runCommand } from './commands.ts';
 import { dropExpired } from './keyspace.ts';
 import { serveBlocked } from './lists.ts';
+import { load, persist, saveAtShutdown, saveIfDue } from './persistence.ts';
 import { noteEmpty } from './queue-meter.ts';
-import { dumpFile, ignoredIn, isInGroup, load, NEWEST, save, settingsOf, wordsOf } from './settings.ts';
+import { ignoredIn, isInGroup, NEWEST, settingsOf, wordsOf } from './settings.ts';
 
-const stopped = (): RedisState => ({ settings: {}, values: {}, expires: {}, blocked: [], clients: new Map() });
+const stopped = (): RedisState => ({
+  settings: {},
+  values: {},
+  expires: {},
+  changes: 0,
+  savedAt: 0,
+  dataFile: '',
+  blocked: [],
+  clients: new Map(),
+});
 
 const parseQuery = memoized((body) => {
   const [, login, line = ''] = /^(AUTH [^\n]*\n(?=.))?(.*)$/s.exec(body) ?? [];
@@ -35,8 +44,8 @@ export const redis: Program<RedisState> = {
       return stopped();
     }
     const saved = load(context, settings);
-    if (saved === 'foreign') {
-      context.log('stdout', foreignData(dumpFile(settings)));
+    if (typeof saved === 'string') {
+      context.log('stdout', saved);
       context.exit(1);
       return stopped();
     }
@@ -49,7 +58,7 @@ export const redis: Program<RedisState> = {
     context.log('stdout', `1:M # Redis version=${version}, bits=64, just started`);
     context.log('stdout', '1:M * Ready to accept connections tcp');
     listenAt(context, Number(settings.port), settings.bind);
-    return { ...saved, settings, blocked: [], clients: new Map() };
+    return { ...saved, blocked: [], clients: new Map() };
   },
   request(context, state, { connection, request, hold }) {
     const { login, words } = parseQuery(request.body);
@@ -63,8 +72,7 @@ export const redis: Program<RedisState> = {
     // The queue meter, which measures the workers' backlog, has to learn that all lists are empty again.
     if (state.filling && !Object.values(state.values).some((value) => Array.isArray(value) && value.length > 0))
       noteEmpty(state, context.now);
-    if (state.settings.appendonly === 'yes' && state.hasWritten) save(context, state);
-    state.hasWritten = false;
+    persist(context, state);
   },
   holds({ values, lists, backlog }) {
     const { key: keys, item: count } = keyCounts(Object.values(values));
@@ -72,9 +80,9 @@ export const redis: Program<RedisState> = {
       return { unit: lists === 'read' ? 'item' : 'queued', count, ...(backlog && { backlog }) };
     return keys > 0 ? { unit: 'key', count: keys } : undefined;
   },
-  records: ({ values, lists, settings }) => ({
+  records: ({ values, lists, dataFile }) => ({
     counts: keyCounts(Object.values(values)),
-    path: dumpFile(settings),
+    path: dataFile,
     isQueue: lists !== 'read',
   }),
   hungUp(_context, state, connection) {
@@ -84,11 +92,12 @@ export const redis: Program<RedisState> = {
   timer(context, state) {
     dropExpired(context, state);
     serveBlocked(context, state);
+    saveIfDue(context, state);
   },
   signal(context, state, signal) {
     if (signal !== 'TERM' && signal !== 'INT') return false;
     context.log('stdout', '1:M # User requested shutdown...');
-    if (state.settings.save !== '') save(context, state);
+    saveAtShutdown(context, state);
     context.log('stdout', '1:M # Redis is now ready to exit, bye bye...');
     context.exit(0);
     return true;

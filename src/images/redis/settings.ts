@@ -1,11 +1,6 @@
-/** Redis's settings, and the file in which it saves its keys. */
-import * as v from 'valibot';
-import { byId } from '../../engine/kernel/by-id.ts';
+/** Redis's settings. */
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
-import { readData, writeData } from '../servers/data-file.ts';
-import { REDIS_FILE } from '../servers/stored-data.ts';
-import { dropExpired, type Keyspace, type Value } from './keyspace.ts';
 
 /** From its configuration file and flags, by name. */
 export type Settings = Record<string, string>;
@@ -13,24 +8,31 @@ export type Settings = Record<string, string>;
 export const NEWEST = '7.4.2';
 const DEFAULTS = { port: '6379', appendonly: 'no', requirepass: '', maxmemory: '0', 'maxmemory-policy': 'noeviction' };
 const SENTINEL = { port: '26379', sentinel: '' };
-/** Simplified: `appendonly yes` writes this file too. */
-export const dumpFile = ({ dir = '/data', dbfilename = REDIS_FILE }: Settings): string =>
-  `${dir.startsWith('/') ? dir : '/data'}/${dbfilename}`;
+/** Pairs of seconds and changes. */
+const DEFAULT_SAVE = '3600 1 300 100 60 10000';
+const PERSISTENCE = ['save', 'appendonly', 'appendfilename', 'appenddirname', 'dir', 'dbfilename'];
 /** The settings that make it part of a group of servers. */
 const GROUP_SETTINGS = ['replicaof', 'slaveof', 'sentinel', 'cluster-enabled'];
-const SIMULATED = ['port', 'bind', 'appendonly', 'requirepass', 'dir', 'dbfilename', ...GROUP_SETTINGS];
+const SIMULATED = ['port', 'bind', 'requirepass', ...PERSISTENCE, ...GROUP_SETTINGS];
 
 export const isInGroup = (settings: Settings): boolean =>
   GROUP_SETTINGS.some((name) => (settings[name] ?? 'no') !== 'no');
 
 /** The settings that were given and have no effect. */
 export const ignoredIn = (settings: Settings): string[] =>
-  Object.keys(settings).filter(
-    (name) => settings[name] !== ownValue({ ...DEFAULTS, save: '' }, name) && !SIMULATED.includes(name),
-  );
+  Object.keys(settings).filter((name) => settings[name] !== ownValue(DEFAULTS, name) && !SIMULATED.includes(name));
+
+/** Returns why the server refuses a value. */
+export function problemWith(name: string, value: string): string | undefined {
+  if (name === 'save' && !/^\s*(0*[1-9]\d*\s+\d+(\s+|$))*$/.test(value)) return 'Invalid save parameters';
+  return name === 'appendonly' && !/^(yes|no)$/i.test(value) ? "argument must be 'yes' or 'no'" : undefined;
+}
 
 /** Reads `redis-server [FILE] [--NAME VALUE...]...`. Returns the error if it cannot start. */
-export function settingsOf({ files }: ProgramContext, [command = '', ...args]: readonly string[]): Settings | string {
+export function settingsOf(
+  { files, earlier }: ProgramContext,
+  [command = '', ...args]: readonly string[],
+): Settings | string {
   const role = [command, ...args].some((word) => /-sentinel$/.test(word)) ? SENTINEL : {};
   const path = args[0]?.startsWith('-') ? undefined : args.shift();
   const text = path === undefined ? '' : files.read(path);
@@ -42,10 +44,16 @@ export function settingsOf({ files }: ProgramContext, [command = '', ...args]: r
   // An unset variable leaves the flag without its value.
   const bare = lines.find(([name = '', value]) => value === undefined && Object.hasOwn(DEFAULTS, name));
   if (bare) return `*** FATAL CONFIG FILE ERROR ***\n>>> '${bare[0]}'\nwrong number of arguments`;
-  const given = lines.flatMap(([name, ...value]) =>
-    name && !name.startsWith('#') ? [[name.toLowerCase(), value.join(' ')]] : [],
-  );
-  return { ...DEFAULTS, ...role, ...Object.fromEntries(given) };
+  const given = new Map<string, string>();
+  for (const [word, ...words] of lines) {
+    if (!word || word.startsWith('#')) continue;
+    const [name, value] = [word.toLowerCase(), words.join(' ')];
+    const problem = !earlier.includes('lenientDefaults') && problemWith(name, value);
+    if (problem) return `*** FATAL CONFIG FILE ERROR ***\n>>> '${name} "${value}"'\n${problem}`;
+    // The rules of several `save` lines add up, and an empty one removes those before it.
+    given.set(name, name === 'save' && value ? `${given.get(name) ?? ''} ${value}`.trim() : value);
+  }
+  return { ...DEFAULTS, save: DEFAULT_SAVE, ...role, ...Object.fromEntries(given) };
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', f: '\f' };
@@ -58,35 +66,4 @@ export function wordsOf(line: string): string[] {
   return [...line.matchAll(/"([^"\\]*(?:\\.[^"\\]*)*)"|'([^']*)'|(\S+)/g)].map(
     ([, double, single, plain]) => double?.replace(/\\(u[\da-f]{4}|.)/g, unescaped) ?? single ?? plain!,
   );
-}
-
-const COLLECTION = v.object({
-  kind: v.picklist(['hash', 'set', 'zset']),
-  entries: v.array(v.tuple([v.string(), v.string()])),
-});
-const DUMP = v.object({
-  values: v.array(v.tuple([v.string(), v.union([v.string(), v.array(v.string()), COLLECTION])])),
-  expires: v.optional(v.array(v.tuple([v.string(), v.number()]))),
-});
-
-export function load(context: ProgramContext, settings: Settings): Keyspace | 'foreign' {
-  const saved = readData(context, dumpFile(settings), DUMP);
-  if (saved === 'foreign') return saved;
-  const keyspace: Keyspace = { values: byId(), expires: byId(), nextExpiry: 0 };
-  for (const [key, value] of saved?.values ?? [])
-    keyspace.values[key] =
-      typeof value === 'object' && 'kind' in value ? { kind: value.kind, entries: new Map(value.entries) } : value;
-  for (const [key, time] of saved?.expires ?? []) keyspace.expires[key] = time;
-  dropExpired(context, keyspace);
-  return keyspace;
-}
-
-export function save(context: ProgramContext, state: Keyspace & { settings: Settings }): boolean {
-  const plain = (value: Value): unknown =>
-    typeof value === 'object' && 'kind' in value ? { ...value, entries: [...value.entries] } : value;
-  const values = Object.entries(state.values).map(([key, value]) => [key, plain(value)]);
-  const expires = Object.entries(state.expires);
-  const written = writeData(context, dumpFile(state.settings), { values, ...(expires.length > 0 && { expires }) });
-  if (!written.ok) context.log('stdout', `1:M # Failed opening the temp RDB file for saving: ${written.message}`);
-  return written.ok;
 }

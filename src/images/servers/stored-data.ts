@@ -10,16 +10,20 @@ import { jsonObject } from './http-server.ts';
 export const SQL_FILE = 'swarmscope.json';
 export const REDIS_FILE = 'dump.rdb';
 
+const DATA_FILE = /\/(swarmscope\.json|dump\.rdb)$|\.aof$/;
 /** These are the files of the simulated servers and package managers, including the pages of tables. */
-const OWN_FILE = /\/(swarmscope\.json[^/]*|dump\.rdb|postgresql\.conf|pg_hba\.conf)$|^\/var\/lib\/misc\/packages$/;
+const OWN_FILE =
+  /\/(swarmscope\.json[^/]*|dump\.rdb|[^/]+\.aof|postgresql\.conf|pg_hba\.conf)$|^\/var\/lib\/misc\/packages$/;
 const RUNTIME_FILE = /^(\/var)?\/run\/|^\/var\/log\/|\.(log|pid|sock)$/;
 
 /** Every snapshot asks again, so a file is parsed only after it has changed. */
 const counted = new WeakMap<FileNode, { text: string | null; contents: VolumeContents | null }>();
 
 export function dataIn(files: readonly (readonly [path: string, file: FileNode])[]): VolumeContents {
-  for (const [path, file] of files) {
-    if (!path.endsWith(`/${SQL_FILE}`) && !path.endsWith(`/${REDIS_FILE}`)) continue;
+  // Redis may have a snapshot and an append-only file, of which the newer has its keys.
+  for (const [, file] of files
+    .filter(([path]) => DATA_FILE.test(path))
+    .sort(([, a], [, b]) => b.writtenAt - a.writtenAt)) {
     const { text } = file;
     if (counted.get(file)?.text !== text) counted.set(file, { text, contents: contentsOf(recordsIn(text ?? '')) });
     const { contents } = counted.get(file)!;

@@ -91,7 +91,7 @@ test.each(Object.keys(OWN))('an own application with %s reaches all five', LONG,
   await stack.run('curl -s localhost');
   expect(statesOf(await stack.check())).toEqual(ALL_KEPT);
   expect(applied).toEqual(expect.arrayContaining(['Store the images on NFS', 'Store it on NFS']));
-  if (name === 'Redis') expect(await stack.run('cat stack.yml')).toContain('--appendonly yes');
+  if (name === 'Redis') expect(await stack.run('cat stack.yml')).toContain('--save 1 1');
 });
 
 test('a stack file alone reaches all that it allows', SLOW, async () => {

@@ -4,7 +4,7 @@ import { duration } from '../../../diagnosis/words/wording.ts';
 import type { Breach, Remedies, Remedy } from '../../../protocol/checklist.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
-import { lacksLog } from '../failures/data.ts';
+import { appendOnlyAdvice, savesRarely } from '../failures/data.ts';
 import { hasFailed } from '../form-writes.ts';
 import { at, type Change, type Option, type Patient, stopFirst, together } from '../remedies/change.ts';
 import {
@@ -93,15 +93,15 @@ function alternativesFor(problem: ProblemId, one: Patient): Option[][] {
     isPinned && unpin(one),
     one.store ? stopFirst(one) : false,
     fixedHostname(one),
-    appendOnly(one),
+    saveOften(one),
   );
   switch (problem) {
     case 'data-outside-mount':
     case 'data-left-behind':
     case 'host-folder':
       return shared
-        ? [[shared], usual.map((change) => together(change, appendOnly(one)))]
-        : [[appendOnly(one), ...usual]];
+        ? [[shared], usual.map((change) => together(change, saveOften(one)))]
+        : [[saveOften(one), ...usual]];
     case 'pinned':
       return [
         [
@@ -147,17 +147,21 @@ const longerMonitor = (one: Patient): Option =>
     edits: [{ path: at(one, 'deploy.update_config.monitor'), set: '30s' }],
   };
 
-function appendOnly(one: Patient): Option {
-  if (!lacksLog(one, one.baseline) || /bitnami/.test(one.service.image)) return false;
+/**
+ * `--appendonly yes` would destroy the data: Redis then starts without its snapshot, and overwrites it. A `save` rule
+ * needs no step on the running server, so the changed file is safe wherever it is deployed.
+ */
+function saveOften(one: Patient): Option {
+  if (!savesRarely(one, one.baseline) || /bitnami/.test(one.service.image)) return false;
   const written = one.baseline.places.written(one.service.name, 'command') ?? '';
   const set = Array.isArray(written)
-    ? [...written.map(String), '--appendonly', 'yes']
-    : `${String(written)} --appendonly yes`.trim();
+    ? [...written.map(String), '--save', '1', '1']
+    : `${String(written)} --save 1 1`.trim();
   return {
-    label: t`Log every write`,
-    summary: t`loses at most a second`,
-    words: t`Start Redis with \`--appendonly yes\`, so that it writes each change to its folder.`,
-    price: [t`Redis may start empty once, and a power cut still takes the last second's writes.`],
+    label: t`Save after each change`,
+    summary: t`loses the last seconds at most`,
+    words: t`Start Redis with \`--save 1 1\`, so that it writes a snapshot within seconds of a change.`,
+    price: [t`A power cut still takes the last seconds' writes.`, appendOnlyAdvice()],
     edits: [{ path: at(one, 'command'), set }],
   };
 }

@@ -122,20 +122,26 @@ export function splitDatabases(evidence: Evidence): Failure[] {
 }
 
 /** Returns true for a Redis that has data to keep, but saves it only in its default snapshots. */
-export const lacksLog = ({ id, store }: Subject, { markers }: Baseline): boolean =>
+export const savesRarely = ({ id, store }: Subject, { markers }: Baseline): boolean =>
   store?.family === 'redis' && store.isCache && !store.isVolatile && markers.some(({ serviceId }) => serviceId === id);
+
+export const appendOnlyAdvice = (): string =>
+  t`Each snapshot writes all keys, so large data needs \`--appendonly yes\` instead. Before you add that, run \`CONFIG SET appendonly yes\` on the running server, and wait until \`INFO persistence\` shows no rewrite in progress or scheduled. Otherwise Redis starts empty.`;
 
 export function unloggedWrites(evidence: Evidence): Failure[] {
   const { baseline } = evidence;
   return baseline.services.flatMap((subject) => {
     const { name } = subject;
-    if (!lacksLog(subject, baseline)) return [];
+    if (!savesRarely(subject, baseline)) return [];
     return failure(subject, evidence, {
       is: 'data-lost',
       problem: 'data-outside-mount',
       symptom: t`A power cut takes the latest writes of ${name}.`,
       cause: t`By default, Redis saves a snapshot only now and then, and at worst once an hour.`,
-      remedy: t`Start it with \`--appendonly yes\`, or with \`--save ""\` if it is only a cache.`,
+      remedy: sentences(
+        t`Start it with \`--save 1 1\`, or with \`--save ""\` if it is only a cache.`,
+        appendOnlyAdvice(),
+      ),
       setting: ['command'],
     });
   });
