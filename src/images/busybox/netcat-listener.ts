@@ -6,7 +6,7 @@
  */
 
 import type { ProgramContext } from '../../engine/runtime/program.ts';
-import { type AppRequest, type AppResponse, type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
+import type { IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { type Leniency, readOptions } from '../../lib/text/getopt.ts';
 import { isLoopbackOnly } from '../servers/bind-address.ts';
 import { bad } from './command.ts';
@@ -57,26 +57,6 @@ function listenerSettings(
   const keepsListening = options.has('k') || protocol === 'udp' || own.some((word) => /^-\w*ll/.test(word));
   const address = options.value('s') ?? options.operands[0];
   return { address, port, protocol, keepsListening, verbose: options.has('v'), program };
-}
-
-/** Returns the bytes that the client sent. */
-export function receivedText({ protocol, method, path, host, headers, body }: AppRequest): string {
-  if (protocol === 'text') return body === '' ? '' : `${body}\n`;
-  const lines = Object.entries({ Host: host, ...headers }).map(([name, value]) => `${name}: ${value}`);
-  return [`${method} ${path} HTTP/1.1`, ...lines, '', body].join('\r\n');
-}
-
-/** Sends the reply, which an HTTP client reads as a response if it has a status line. */
-export function sendReply(context: ProgramContext, { connection, request }: IncomingRequest, reply: string): void {
-  context.sockets.respond(connection, (request.protocol === 'http' && parseResponse(reply)) || textResponse(reply));
-}
-
-function parseResponse(text: string): AppResponse | null {
-  const [, status, head = '', body = ''] =
-    /^HTTP\/\d\.\d (\d{3})[^\n]*\n((?:[^\r\n]+\r?\n)*)\r?\n?(.*)$/s.exec(text) ?? [];
-  if (status === undefined) return null;
-  const headers = [...head.matchAll(/^([^:\n]+):\s*(.*)$/gm)].map(([, name, value]) => [name, value]);
-  return { status: Number(status), headers: Object.fromEntries(headers), body };
 }
 
 export function listen(

@@ -15,7 +15,8 @@ import type { IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { findProgram, refusalOf } from '../catalogue/find-program.ts';
 import { distributionOf } from '../catalogue/image-files.ts';
 import { derived } from '../servers/derived-context.ts';
-import { listenerAt, receivedText, sendReply, stopListening } from './netcat-listener.ts';
+import { receivedText, sendReply } from '../servers/raw-http.ts';
+import { listenerAt, stopListening } from './netcat-listener.ts';
 import { TIMEOUT } from './process-commands.ts';
 import { CLIENT, notifyClient } from './script-client.ts';
 import { abandonCommand } from './script-exits.ts';
@@ -143,7 +144,8 @@ function acceptConnection(context: ProgramContext, state: ScriptState, incoming:
   if (program.length === 0) writeTo(context, state, sinks.stdout, received);
   sendReply(
     context,
-    incoming,
+    incoming.connection,
+    incoming.request.protocol,
     program.length === 0 ? listener.reply : outputOf(childContext(context, state), program, received),
   );
   listener.reply = '';

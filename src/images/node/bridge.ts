@@ -7,6 +7,7 @@
  * deletes both. `Date` (in UTC) and `Math.random` already follow the engine.
  */
 
+import type { Bytes } from '../../lib/bytes.ts';
 import type { CallAnswer, CallEnd, CallFailure, CallRequest } from '../../protocol/network-call.ts';
 
 /** `globalThis.native`. */
@@ -75,13 +76,15 @@ export interface FileStatus {
   realPath: string;
 }
 
-/** `protocol` is `text` for databases: `body` then holds the whole message, and the other fields are empty. */
+/** `protocol` is `text` for all but HTTP, and the fields of HTTP are then empty. */
 export type Message = Pick<CallRequest, 'protocol' | 'method' | 'path' | 'host' | 'headers' | 'body' | 'keepAlive'> & {
-  /** Only tests the port. */
+  /** Opens a stream, which is a held connection for bytes. */
   connectOnly?: true;
+  /** What a socket reads of it. */
+  bytes?: Bytes;
 };
 
-/** `status` is 0 in a text protocol. Several values of one header are separated by a newline. */
+/** `status` is 0 in a text protocol. Several values of one header are separated by a newline. On a stream, `body` has bytes. */
 export type Reply = Pick<CallAnswer, 'status' | 'headers' | 'body'>;
 
 export interface ConnectSettings {
@@ -134,8 +137,12 @@ export interface HostCalls {
   /** Returns false if the port is in use. */
   listen(port: number, isLoopback: boolean, isIpv4Only?: boolean): boolean;
   unlisten(port: number): void;
+  /** From now on, the messages for this port have `bytes`. */
+  readBytes(port: number): void;
   /** Answers a `request`, once. */
   respond(connection: number, reply: Reply): void;
+  /** Sends bytes to the client of a `request`, at any time. Each `request` needs one such call, be it without bytes. */
+  writeBack(connection: number, bytes: Bytes): void;
   /** Drops the connection of a `request`. */
   hangUp(connection: number): void;
 
@@ -149,6 +156,10 @@ export interface HostCalls {
    * in order. After `failure` or `closed`, the connection is gone, and nothing more comes for it.
    */
   send(id: number, message: Message): void;
+  /** Sends bytes on a stream, once its opening is answered. The server's bytes come as `chunk`. */
+  writeOut(id: number, bytes: Bytes): void;
+  /** Sends a FIN after those bytes. `closed` follows. */
+  end(id: number): void;
   /** Ends or aborts a connection. Nothing more comes for it. */
   close(id: number): void;
   /** Resolves a name. One `resolved` follows. */
@@ -186,7 +197,7 @@ export type GuestEvent =
   | { kind: 'request'; connection: number; port: number; peer: CallEnd; message: Message; hold: boolean }
   /** The client of a `request` has left. */
   | { kind: 'hung-up'; connection: number }
-  | { kind: 'answer'; id: number; reply: Reply; remote: CallEnd }
+  | { kind: 'answer'; id: number; reply: Reply; remote: CallEnd; local: CallEnd }
   /** `remote` is null if the name was not resolved. */
   | { kind: 'failure'; id: number; reason: CallFailure; remote: CallEnd | null }
   /** The server has pushed data on a held connection. */

@@ -5,6 +5,7 @@ import type { FlowResult } from '../../engine/runtime/sockets.ts';
 import { unixMs } from '../servers/http-server.ts';
 import type { GuestEvent, Message } from './bridge.ts';
 import type { Effect, Run } from './process-state.ts';
+import { flush, streamAnswered, writeBack } from './streams.ts';
 
 const MOST_OPEN = 1024;
 const MOST_UNSENT_BYTES = 16 * 2 ** 20;
@@ -16,6 +17,11 @@ export function isOverloaded({ opened, unsent }: Run, [name]: Effect): boolean {
   return name === 'connect' ? Object.keys(opened).length >= MOST_OPEN : unsent > MOST_UNSENT_BYTES;
 }
 
+export function forgetClient({ served, awaited }: Run, connection: number): void {
+  delete served[connection];
+  delete awaited[connection];
+}
+
 export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effect, ['exit', number]>): void {
   const { sockets } = context;
   const [, id] = effect;
@@ -24,12 +30,15 @@ export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effe
   switch (effect[0]) {
     case 'respond':
       if (id in run.served) sockets.respond(id, effect[2]);
-      if (!run.served[id]) delete run.served[id];
+      if (!run.served[id]) forgetClient(run, id);
+      return;
+    case 'writeBack':
+      if (id in run.served) writeBack(context, run, id, effect[2]);
+      if (effect[2] !== '' && !run.served[id]) forgetClient(run, id);
       return;
     case 'hangUp':
       if (id in run.served) sockets.hangUp(id, 'server');
-      delete run.served[id];
-      return;
+      return forgetClient(run, id);
     case 'connect': {
       if (own) return;
       const [, , host, port, message, { hold = false, timeoutMs, tls }] = effect;
@@ -38,8 +47,10 @@ export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effe
         ? { ...message, tls: { serverName: host, trusted: null, nowMs: unixMs(context.now) } }
         : message;
       const options = { hold, ...(timeoutMs && { timeout: milliseconds(Math.ceil(timeoutMs)) }) };
-      const connection = sockets.connect(token, { host, port, protocol: 'tcp' }, request, options);
-      run.opened[id] = { connection, isHeld: hold, queue: [] };
+      const stream = message.connectOnly && { unsent: '', isEnding: false, isOpen: false };
+      const first = stream ? { ...request, bytes: '' } : request;
+      const connection = sockets.connect(token, { host, port, protocol: 'tcp' }, first, options);
+      run.opened[id] = { connection, isHeld: hold, queue: [], ...(stream && { stream }) };
       return;
     }
     case 'send':
@@ -51,7 +62,17 @@ export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effe
         sockets.send(own.connection, token, effect[2]);
       }
       return;
+    case 'writeOut':
+      if (!own?.stream) return;
+      own.stream.unsent += effect[2];
+      run.unsent += effect[2].length;
+      return flush(context, run, id);
+    case 'end':
+      if (!own?.stream) return;
+      own.stream.isEnding = true;
+      return flush(context, run, id);
     case 'close':
+      run.unsent -= own?.stream?.unsent.length ?? 0;
       if (own) sockets.hangUp(own.connection);
       for (const message of own?.queue ?? []) run.unsent -= sizeOf(message);
       delete run.opened[id];
@@ -61,18 +82,24 @@ export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effe
   }
 }
 
-/** Sends the next message, if one waits. Returns null if the guest has closed the connection. */
-export function answered(context: ProgramContext, run: Run, id: number, result: FlowResult): GuestEvent | null {
+/** Sends the next message, if one waits. Returns what the guest learns, which is nothing if it has closed the connection. */
+export function answered(context: ProgramContext, run: Run, id: number, result: FlowResult): GuestEvent[] {
   const own = run.opened[id];
-  if (!own) return null;
+  if (!own) return [];
+  if (own.stream) {
+    const events = streamAnswered(run, id, result);
+    if (result.ok && result.response.bytes !== undefined) flush(context, run, id);
+    else carryOut(context, run, ['close', id]);
+    return events;
+  }
   const next = result.ok && own.queue?.shift();
   if (next) run.unsent -= sizeOf(next);
   if (!result.ok || !own.isHeld) carryOut(context, run, ['close', id]);
   else if (next) context.sockets.send(own.connection, run.prefix + id, next);
   else own.queue = null;
-  if (!result.ok) return { kind: 'failure', id, reason: result.reason, remote: result.remote };
+  if (!result.ok) return [{ kind: 'failure', id, reason: result.reason, remote: result.remote }];
   const { status, headers, body } = result.response;
-  return { kind: 'answer', id, reply: { status, headers, body }, remote: result.remote };
+  return [{ kind: 'answer', id, reply: { status, headers, body }, remote: result.remote, local: result.local }];
 }
 
 /** Closes everything, as the kernel does when a process ends. */

@@ -6,15 +6,19 @@ import { behaviourOf } from '../../docker/behaviour/labels.ts';
 import { milliseconds } from '../../engine/kernel/time.ts';
 import { CTRL_C, type Program, type ProgramContext } from '../../engine/runtime/program.ts';
 import { fatalSignalNumber } from '../../engine/runtime/signals.ts';
+import type { IncomingRequest } from '../../engine/runtime/sockets.ts';
+import { bytesOf } from '../../lib/bytes.ts';
+import { receivedText } from '../servers/raw-http.ts';
 import { NODE } from '../servers/stand-in.ts';
-import type { GuestEvent } from './bridge.ts';
+import type { GuestEvent, Message } from './bridge.ts';
 import type { Plan } from './command-line.ts';
-import { answered, carryOut, closeAll, isOverloaded } from './connections.ts';
+import { answered, carryOut, closeAll, forgetClient, isOverloaded } from './connections.ts';
 import type { Outcome } from './machine/machine.ts';
 import { nodeRuntime } from './node-runtime.on-demand.ts';
 import { planOf, whyStandIn } from './plan.ts';
 import { type Effect, type NodeState, newRun, type Run } from './process-state.ts';
 import { startEvent } from './start-event.ts';
+import { noteGapIn } from './streams.ts';
 import { note, Turn, WAKE } from './turn.ts';
 
 const NEXT_STEP = 'next';
@@ -43,35 +47,33 @@ export const node: Program<NodeState> = {
     else if (run && kind === run.prefix + WAKE) deliver(context, state, { kind: 'wake' });
     else if (run && kind === run.prefix + FREE) resume(context, state, run);
   },
-  request(context, state, { connection, port, peer, hold, request }) {
-    noticeTimeouts(context, state, false);
-    const { run } = state;
-    const { protocol, method, path, host, headers, body } = request;
-    // A server without TLS drops a client that begins a handshake.
-    if (!run || request.tls || (run.waiting?.events.length ?? 0) >= MOST_WAITING)
-      return context.sockets.hangUp(connection, 'server');
-    run.served[connection] = hold;
-    const message = { protocol, method, path, host, headers, body };
-    deliver(context, state, { kind: 'request', connection, port, peer, message, hold });
+  accept(context, state, incoming) {
+    // The kernel accepts connections for a program that hangs.
+    if (!state.run?.memory) return false;
+    receive(context, state, incoming);
+    return true;
   },
+  request: receive,
   hungUp,
   answer: (context, state, token, result) =>
     reply(context, state, token, (run, id) => answered(context, run, id, result)),
   chunk: (context, state, token, body) =>
-    reply(context, state, token, (run, id) => (run.opened[id] ? { kind: 'chunk', id, body } : null)),
+    reply(context, state, token, (run, id) => (run.opened[id] ? [{ kind: 'chunk', id, body }] : [])),
   closed: (context, state, token) =>
     reply(context, state, token, (run, id) => {
-      if (!run.opened[id]) return null;
+      if (!run.opened[id]) return [];
       carryOut(context, run, ['close', id]);
-      return { kind: 'closed', id };
+      return [{ kind: 'closed', id }];
     }),
   resolved: (context, state, token, answer) =>
-    reply(context, state, token, (_run, id) => ({
-      kind: 'resolved',
-      id,
-      addresses: answer.ok ? answer.addresses : [],
-      isTemporary: !answer.ok && answer.reason !== 'name not found',
-    })),
+    reply(context, state, token, (_run, id) => [
+      {
+        kind: 'resolved',
+        id,
+        addresses: answer.ok ? answer.addresses : [],
+        isTemporary: !answer.ok && answer.reason !== 'name not found',
+      },
+    ]),
   input(context, state, text) {
     if (context.tty && text?.includes(CTRL_C)) {
       context.write('stdout', '^C');
@@ -85,6 +87,22 @@ export const node: Program<NodeState> = {
   signal,
   release: ({ run }) => void (run && release(run)),
 };
+
+function receive(context: ProgramContext, state: NodeState, incoming: IncomingRequest): void {
+  noticeTimeouts(context, state, false);
+  const { run } = state;
+  const { connection, port, peer, hold, request } = incoming;
+  const { protocol, method, path, host, headers, body } = request;
+  // A server without TLS drops a client that begins a handshake.
+  if (!run || request.tls || (run.waiting?.events.length ?? 0) >= MOST_WAITING)
+    return context.sockets.hangUp(connection, 'server');
+  run.served[connection] = hold;
+  if (request.bytes === undefined) run.awaited[connection] = protocol;
+  const message: Message = { protocol, method, path, host, headers, body };
+  if (request.connectOnly) message.connectOnly = true;
+  if (run.socketPorts.includes(port)) message.bytes = request.bytes ?? bytesOf(receivedText(request));
+  deliver(context, state, { kind: 'request', connection, port, peer, message, hold });
+}
 
 const isFirstProcess = ({ isChild, config }: ProgramContext, { parent }: NodeState): boolean =>
   !parent && !isChild && !config.init;
@@ -105,8 +123,10 @@ function signal(context: ProgramContext, state: NodeState, name: string): boolea
 
 function hungUp(context: ProgramContext, state: NodeState, connection: number): void {
   if (!state.run || !(connection in state.run.served)) return;
-  delete state.run.served[connection];
+  const { run } = state;
+  // After a FIN, the client still reads what the program writes at once.
   deliver(context, state, { kind: 'hung-up', connection });
+  forgetClient(run, connection);
 }
 
 /**
@@ -132,8 +152,10 @@ function nextStep(context: ProgramContext, state: NodeState): void {
     context.write('stderr', step.fails);
     return context.exit(step.code);
   }
-  // Express reads this variable while it loads.
-  const modules = [...context.config.env, ...step.env].some((entry) => entry.startsWith('DEBUG=')) ? {} : step.modules;
+  // Packages read these variables while they load.
+  const modules = [...context.config.env, ...step.env].some((entry) => /^(DEBUG|NODE_DEBUG|USER)=/.test(entry))
+    ? {}
+    : step.modules;
   state.run = newRun(`${state.steps.length}/`, nodeRuntime().machines().newMemory(modules));
   deliver(context, state, startEvent(context, step, isFirstProcess(context, state) ? 1 : CHILD_PID));
 }
@@ -142,11 +164,14 @@ function reply(
   context: ProgramContext,
   state: NodeState,
   token: string,
-  eventOf: (run: Run, id: number) => GuestEvent | null,
+  eventsOf: (run: Run, id: number) => GuestEvent[],
 ): void {
   const { run } = state;
-  const event = run && token.startsWith(run.prefix) && eventOf(run, Number(token.slice(run.prefix.length)));
-  if (event) deliver(context, state, event);
+  if (!run || !token.startsWith(run.prefix)) return;
+  for (const event of eventsOf(run, Number(token.slice(run.prefix.length)))) {
+    if (event.kind === 'chunk') noteGapIn(context, run, event.body);
+    if (state.run === run) deliver(context, state, event);
+  }
 }
 
 function passInput(context: ProgramContext, state: NodeState): void {

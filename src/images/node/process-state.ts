@@ -1,15 +1,24 @@
+import type { Bytes } from '../../lib/bytes.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { GuestEvent, HostCalls, Message } from './bridge.ts';
 import type { Plan } from './command-line.ts';
 import type { Memory } from './machine/machine-pool.ts';
 
+type Noticed =
+  'respond' | 'writeBack' | 'hangUp' | 'connect' | 'send' | 'writeOut' | 'end' | 'close' | 'lookUp' | 'exit';
+
 /** A call that others can notice. It is made when the computation before it has had its time. */
-export type Effect = {
-  [Name in 'respond' | 'hangUp' | 'connect' | 'send' | 'close' | 'lookUp' | 'exit']: [
-    Name,
-    ...Parameters<HostCalls[Name]>,
-  ];
-}['respond' | 'hangUp' | 'connect' | 'send' | 'close' | 'lookUp' | 'exit'];
+export type Effect = { [Name in Noticed]: [Name, ...Parameters<HostCalls[Name]>] }[Noticed];
+
+/** A connection that a run has opened. */
+export interface Opened {
+  readonly connection: number;
+  readonly isHeld: boolean;
+  /** The messages that wait for their turn. Null unless an answer is due. */
+  queue: Message[] | null;
+  /** Set on a stream: the bytes that wait for their turn, and whether a FIN follows them. */
+  readonly stream?: { unsent: Bytes; isEnding: boolean; isOpen: boolean };
+}
 
 /** One run of `node`. */
 export interface Run {
@@ -26,10 +35,14 @@ export interface Run {
   /** Set while it is busy: the events that wait for it, and its own effects. */
   waiting: { events: GuestEvent[]; effects: Effect[] } | null;
   ports: number[];
+  /** The ports at which it has ever read bytes, and not HTTP messages. */
+  socketPorts: number[];
   /** The connections of its clients. True if one stays open after the answer. */
   served: Record<number, boolean>;
-  /** Its own connections, by the guest's ID. `queue` is null unless an answer is due. */
-  opened: Record<number, { connection: number; isHeld: boolean; queue: Message[] | null }>;
+  /** Those of them that are no streams, by the protocol in which their client expects a socket's bytes. */
+  awaited: Record<number, Message['protocol']>;
+  /** Its own connections, by the guest's ID. */
+  opened: Record<number, Opened>;
   /** The bytes in those queues. */
   unsent: number;
   /** By stream, when the output so far will have drained. */
@@ -42,7 +55,17 @@ export interface Run {
 export const newRun = (prefix: string, memory: Memory): Run => ({
   prefix,
   memory,
-  ...{ listens: [], notes: [], busyUntil: 0, waiting: null, ports: [], served: {}, opened: {} },
+  ...{
+    listens: [],
+    notes: [],
+    busyUntil: 0,
+    waiting: null,
+    ports: [],
+    socketPorts: [],
+    served: {},
+    awaited: {},
+    opened: {},
+  },
   ...{ drainsAt: { stdout: 0, stderr: 0 }, stored: 0, unsent: 0 },
 });
 

@@ -8,6 +8,7 @@ import type { ContainerFiles } from '../../engine/runtime/container-files.ts';
 import { MountStalled } from '../../engine/runtime/mounts.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import type { Micros } from '../../protocol/events.ts';
+import { gapSentence } from '../servers/gap-sentence.ts';
 import { unixMs } from '../servers/http-server.ts';
 import { notingPermissions } from '../servers/permission-note.ts';
 import type { FileResult } from './bridge.ts';
@@ -45,8 +46,15 @@ export function note(context: ProgramContext, run: Run, text: string, fact?: 'sk
   context.log('stderr', `swarmscope: ${text}`, fact);
 }
 
+export function noteGap(context: ProgramContext, run: Run, what: string): void {
+  note(context, run, gapSentence(what).replace('swarmscope: ', ''), 'skipped');
+}
+
+type Writing = Extract<Effect, ['writeBack' | 'writeOut', ...unknown[]]>;
+
 export class Turn {
   readonly effects: Effect[] = [];
+  private readonly writings = new Map<string, Writing>();
   private readonly context: ProgramContext;
   private readonly run: Run;
   private readonly machine: Machine;
@@ -99,13 +107,7 @@ export class Turn {
       },
       write: (stream, text) => this.write(stream, text),
       exit: (code) => effect(['exit', code & 255]),
-      gap: (what) =>
-        note(
-          context,
-          run,
-          `${what.slice(0, 200)} is not simulated. This is a gap in Swarmscope, not an error in your code.`,
-          'skipped',
-        ),
+      gap: (what) => noteGap(context, run, what.slice(0, 200)),
       listens(name, isListening) {
         run.listens = [...run.listens.filter((other) => other !== name), ...(isListening ? [name] : [])];
       },
@@ -147,13 +149,28 @@ export class Turn {
         if (run.ports.includes(port)) context.sockets.unlisten(port);
         run.ports = run.ports.filter((other) => other !== port);
       },
+      readBytes(port) {
+        if (run.ports.includes(port) && !run.socketPorts.includes(port)) run.socketPorts.push(port);
+      },
       respond: (...args) => effect(['respond', ...args]),
+      writeBack: (...args) => this.writeBytes(['writeBack', ...args]),
+      writeOut: (...args) => this.writeBytes(['writeOut', ...args]),
+      end: (...args) => effect(['end', ...args]),
       hangUp: (...args) => effect(['hangUp', ...args]),
       connect: (...args) => effect(['connect', ...args], INSTRUCTIONS.connect),
       send: (...args) => effect(['send', ...args]),
       close: (...args) => effect(['close', ...args]),
       lookUp: (...args) => effect(['lookUp', ...args], INSTRUCTIONS.connect),
     };
+  }
+
+  /** What one event writes to a socket travels together. */
+  private writeBytes(effect: Writing): void {
+    this.machine.charge(INSTRUCTIONS.effect);
+    const key = effect[0] + effect[1];
+    const earlier = this.writings.get(key);
+    if (earlier) earlier[2] += effect[2];
+    else this.effects.push(this.writings.set(key, effect).get(key)!);
   }
 
   private write(stream: 'stdout' | 'stderr', text: string): void {

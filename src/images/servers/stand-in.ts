@@ -15,6 +15,7 @@ import { metadataOfImage, originOf } from '../catalogue/metadata.ts';
 import { addressesInArguments, listenAt } from './bind-address.ts';
 import { HEALTH_PATH, reportFailure } from './dependency-calls.ts';
 import { RELAY_PORT, relayResponse, socketMounts } from './docker-socket.ts';
+import { gapSentence } from './gap-sentence.ts';
 import {
   endsOnSignal,
   GATEWAYS,
@@ -134,6 +135,8 @@ function contentFor(context: ProgramContext, { request, peer, port }: IncomingRe
   const { tag, repository } = imageParts(context);
   const relayed = relayResponse(context, request);
   if (relayed) return relayed;
+  if (request.bytes !== undefined && request.protocol === 'text')
+    return textResponse(`-ERR ${gapSentence(`the protocol of ${repository}`)}\r\n`);
   // SQL, Redis and ZooKeeper clients get a minimal success, so that health checks and applications can go on.
   if (request.protocol === 'text' && request.body.startsWith('startup user='))
     return textResponse(JSON.stringify({ ok: true, tag: 'stand-in', columns: [], rows: [] }));

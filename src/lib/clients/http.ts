@@ -46,7 +46,7 @@ export function follow(from: Url, location: string): string {
   return `${from.scheme}://${from.authority}${path}`;
 }
 
-const REASONS: Readonly<Record<number, string>> = {
+export const REASONS: Readonly<Record<number, string>> = {
   200: 'OK',
   201: 'Created',
   202: 'Accepted',

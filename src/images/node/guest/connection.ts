@@ -1,4 +1,4 @@
-/** The one interface through which clients reach servers: HTTP, `fetch` and the databases' packages. */
+/** The one interface through which clients reach servers: HTTP, `fetch` and sockets. */
 
 import type { CallEnd, CallFailure } from '../../../protocol/network-call.ts';
 import type { ConnectSettings, Message, Reply } from '../bridge.ts';
@@ -8,7 +8,7 @@ import { Handle } from './core/loop.ts';
 
 export interface ConnectionListener {
   /** One for each message, in order. */
-  answer(reply: Reply, remote: CallEnd): void;
+  answer(reply: Reply, remote: CallEnd, local: CallEnd): void;
   /** The connection is gone. `error` is Node's own, such as `connect ECONNREFUSED 10.0.1.2:5432`. */
   error(error: Error): void;
   /** The server has pushed data on a held connection. */
@@ -30,10 +30,12 @@ export function lookUpError(hostname: string, code = 'ENOTFOUND'): Error {
   return systemError(code, 'getaddrinfo', `getaddrinfo ${code} ${hostname}`, { hostname });
 }
 
+const readError = (reason: CallFailure): Error => systemError(CODES[reason], 'read', `read ${CODES[reason]}`);
+
 function connectionError(reason: CallFailure, host: string, port: number, remote: CallEnd | null): Error {
   const code = CODES[reason];
   if (code === 'ENOTFOUND') return lookUpError(host);
-  if (code === 'ECONNRESET') return systemError(code, 'read', `read ${code}`);
+  if (code === 'ECONNRESET') return readError(reason);
   const errorAt = (address: string): Error =>
     systemError(code, 'connect', `connect ${code} ${address}:${port}`, { address, port });
   // A container's `localhost` has two addresses, and Node.js tries both.
@@ -62,6 +64,7 @@ export class Connection extends Handle {
   readonly #port: number;
   readonly #isHeld: boolean;
   readonly #listener: ConnectionListener;
+  #isEstablished = false;
 
   constructor(
     host: string,
@@ -84,6 +87,16 @@ export class Connection extends Handle {
     if (open.has(this.#id)) call('send', this.#id, asMessage(message));
   }
 
+  /** On a stream. */
+  write(bytes: string): void {
+    if (open.has(this.#id)) call('writeOut', this.#id, bytes);
+  }
+
+  /** Ends what the client sends on a stream. */
+  end(): void {
+    if (open.has(this.#id)) call('end', this.#id);
+  }
+
   /** The listener hears nothing more. */
   close(): void {
     if (this.#forget()) call('close', this.#id);
@@ -95,17 +108,22 @@ export class Connection extends Handle {
   }
 
   static {
-    handlers.answer = ({ id, reply, remote }) => {
+    handlers.answer = ({ id, reply, remote, local }) => {
       const connection = open.get(id);
       if (!connection) return;
+      connection.#isEstablished = true;
       if (!connection.#isHeld) connection.#forget();
-      connection.#listener.answer(reply, remote);
+      connection.#listener.answer(reply, remote, local);
     };
     handlers.failure = ({ id, reason, remote }) => {
       const connection = open.get(id);
       if (!connection) return;
       connection.#forget();
-      connection.#listener.error(connectionError(reason, connection.#host, connection.#port, remote));
+      connection.#listener.error(
+        connection.#isEstablished
+          ? readError(reason)
+          : connectionError(reason, connection.#host, connection.#port, remote),
+      );
     };
     handlers.chunk = ({ id, body }) => {
       const connection = open.get(id);

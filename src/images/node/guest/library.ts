@@ -7,9 +7,11 @@
 export const BUILT_IN: Readonly<Record<string, string>> = {
   assert: './modules/assert.ts',
   'assert/strict': './modules/assert-strict.ts',
+  async_hooks: './modules/async-hooks.ts',
   buffer: './modules/buffer.ts',
   console: './modules/console.ts',
   crypto: './modules/crypto.ts',
+  diagnostics_channel: './modules/diagnostics-channel.ts',
   dns: './modules/dns.ts',
   'dns/promises': './modules/dns-promises.ts',
   events: './modules/events.ts',
@@ -18,7 +20,7 @@ export const BUILT_IN: Readonly<Record<string, string>> = {
   http: './modules/http/http.ts',
   https: './modules/http/https.ts',
   module: './loader/module.ts',
-  net: './modules/net.ts',
+  net: './modules/net/net.ts',
   os: './modules/os.ts',
   path: './modules/path.ts',
   'path/posix': './modules/path.ts',
@@ -31,9 +33,11 @@ export const BUILT_IN: Readonly<Record<string, string>> = {
   test: './modules/node-test.ts',
   timers: './modules/timers.ts',
   'timers/promises': './modules/timers-promises.ts',
+  tls: './modules/tls.ts',
   tty: './modules/tty.ts',
   url: './modules/url.ts',
   util: './modules/util.ts',
+  'util/types': './modules/util-types.ts',
 };
 
 /** `NAME@N` serves the versions up to N. */
@@ -69,6 +73,9 @@ export const PARTS: Readonly<Record<string, string>> = {
   'part/file-streams': './modules/fs/streams.ts',
   'part/formats': './web/formats.ts',
   'part/inspect': 'node-inspect-extracted',
+  'part/socket': './modules/net/socket.ts',
+  'part/socket-server': './modules/net/server.ts',
+  'part/subtle': './web/subtle.ts',
   'part/text': './web/text.ts',
   'part/typescript': './loader/typescript.ts',
   'part/url': './web/url.ts',
@@ -79,11 +86,14 @@ export const REPLACED: Readonly<Record<string, string>> = {
   // Its tables of characters are larger than Express.
   'iconv-lite': './packages/iconv-lite.ts',
   // Packages only ask whether these exist.
-  async_hooks: './packages/absent.cjs',
-  diagnostics_channel: './packages/absent.cjs',
   'supports-color': './packages/absent.cjs',
   'abort-controller': './packages/absent.cjs',
   'form-data': './packages/absent.cjs',
+  // The clients need these only for TLS to Amazon, for a native driver, on Cloudflare and for metrics.
+  'aws-ssl-profiles': './packages/absent.cjs',
+  'pg-native': './packages/absent.cjs',
+  'pg-cloudflare': './packages/absent.cjs',
+  '@opentelemetry/api': './packages/absent.cjs',
   'process/': 'process',
 };
 

@@ -8,6 +8,7 @@ const whole = v.pipe(v.number(), v.safeInteger());
 const upTo = (most: number) => v.pipe(v.number(), v.minValue(0), v.maxValue(most));
 const port = v.pipe(upTo(65_535), v.integer());
 const delay = upTo(Number.MAX_SAFE_INTEGER / 1e4);
+const bytes = v.pipe(text, v.regex(/^[^\u0100-\uffff]*$/));
 const content = { headers: v.record(text, text), body: text };
 const mark = v.optional(v.literal(true));
 const message = v.object({
@@ -42,10 +43,14 @@ const ARGUMENTS: { [Name in keyof HostCalls]: v.GenericSchema<unknown, Parameter
   installed: v.tuple([text, text]),
   listen: v.tuple([port, flag, v.optional(flag)]),
   unlisten: v.tuple([port]),
+  readBytes: v.tuple([port]),
   respond: v.tuple([whole, v.object({ status: upTo(999), ...content })]),
+  writeBack: v.tuple([whole, bytes]),
   hangUp: v.tuple([whole]),
   connect: v.tuple([whole, text, port, message, settings]),
   send: v.tuple([whole, message]),
+  writeOut: v.tuple([whole, bytes]),
+  end: v.tuple([whole]),
   close: v.tuple([whole]),
   lookUp: v.tuple([whole, text]),
 };

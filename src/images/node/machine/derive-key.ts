@@ -3,6 +3,7 @@ import { pbkdf2 } from '@noble/hashes/pbkdf2.js';
 import { scrypt } from '@noble/hashes/scrypt.js';
 import { type CHash, hexToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
+import { memoized } from '../../../lib/memoized.ts';
 import type { KeySettings } from '../bridge.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
@@ -17,6 +18,8 @@ const SETTINGS: v.GenericSchema<unknown, KeySettings> = v.variant('kind', [
 const INSTRUCTIONS = 30;
 /** Node's default. */
 const MOST_SCRYPT_BYTES = 33 * 2 ** 20;
+
+const lastKeys = memoized((): { key?: Uint8Array } => ({}), 16);
 
 /** `charge` hears the price first, and returns false if that is too much. Then the key is empty. */
 export function deriveKey(
@@ -33,5 +36,6 @@ export function deriveKey(
   }
   const hash = hashes.get(settings.algorithm)!;
   if (!charge(INSTRUCTIONS * 4 * settings.rounds * Math.ceil(dkLen / hash.outputLen))) return new Uint8Array();
-  return pbkdf2(hash, password, salt, { c: settings.rounds, dkLen });
+  // Every connection of a pool logs in with the same key.
+  return (lastKeys(json).key ??= pbkdf2(hash, password, salt, { c: settings.rounds, dkLen }));
 }

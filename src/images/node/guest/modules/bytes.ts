@@ -9,13 +9,15 @@ export function utf8Characters(text: string): string {
   return BEYOND_ASCII.test(text) ? unescape(encodeURIComponent(text.toWellFormed())) : text;
 }
 
-export function encodeUtf8(text: string): Uint8Array {
-  return Uint8Array.fromBase64(btoa(utf8Characters(text)));
-}
+/** These two convert between bytes and a string with one character for each. */
+export const charactersOf = (bytes: Uint8Array): string => atob(bytes.toBase64());
+export const fromCharacters = (characters: string): Uint8Array => Uint8Array.fromBase64(btoa(characters));
+
+export const encodeUtf8 = (text: string): Uint8Array => fromCharacters(utf8Characters(text));
 
 /** Returns null if the bytes are not UTF-8. */
 export function decodeUtf8(bytes: Uint8Array): string | null {
-  const characters = atob(bytes.toBase64());
+  const characters = charactersOf(bytes);
   if (!BEYOND_ASCII.test(characters)) return characters;
   try {
     return decodeURIComponent(escape(characters));

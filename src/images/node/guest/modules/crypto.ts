@@ -2,8 +2,9 @@
 
 import type { ScryptOptions } from 'node:crypto';
 import { coded, wrongType } from '../core/errors.ts';
-import { call, native } from '../core/host.ts';
-import { fillGaps, gap, missing } from '../gaps.ts';
+import { call, library, native } from '../core/host.ts';
+import { defineLazily } from '../core/lazy.ts';
+import { fillGaps, gap } from '../gaps.ts';
 import { bufferOf } from './bytes.ts';
 import { withCallback } from './callbacks.ts';
 
@@ -126,23 +127,29 @@ function withOptionalCallback(operation: (...args: never[]) => unknown): unknown
   return (...args: never[]) => (typeof args.at(-1) === 'function' ? withCallback(operation) : operation)(...args);
 }
 
-export default {
-  createHash,
-  createHmac,
-  hash: (name: string, data: Data, encoding: BufferEncoding = 'hex') => createHash(name).update(data).digest(encoding),
-  randomBytes: withOptionalCallback(randomBytes),
-  randomInt: withOptionalCallback(randomInt),
-  pbkdf2: withCallback(pbkdf2Sync),
-  pbkdf2Sync,
-  scrypt: withCallback(scryptSync),
-  scryptSync,
-  randomUUID,
-  randomFillSync: getRandomValues,
-  getRandomValues,
-  timingSafeEqual(a: Data, b: Data): boolean {
-    const [first, second] = [bytesOf(a, 'buf1'), bytesOf(b, 'buf2')];
-    if (first.length === second.length) return first.equals(second);
-    throw coded('ERR_CRYPTO_TIMING_SAFE_EQUAL_LENGTH', 'Input buffers must have the same byte length', RangeError);
+const subtle = (): unknown => library('part/subtle');
+
+export default defineLazily(
+  {
+    createHash,
+    createHmac,
+    hash: (name: string, data: Data, encoding: BufferEncoding = 'hex') =>
+      createHash(name).update(data).digest(encoding),
+    randomBytes: withOptionalCallback(randomBytes),
+    randomInt: withOptionalCallback(randomInt),
+    pbkdf2: withCallback(pbkdf2Sync),
+    pbkdf2Sync,
+    scrypt: withCallback(scryptSync),
+    scryptSync,
+    randomUUID,
+    randomFillSync: getRandomValues,
+    getRandomValues,
+    timingSafeEqual(a: Data, b: Data): boolean {
+      const [first, second] = [bytesOf(a, 'buf1'), bytesOf(b, 'buf2')];
+      if (first.length === second.length) return first.equals(second);
+      throw coded('ERR_CRYPTO_TIMING_SAFE_EQUAL_LENGTH', 'Input buffers must have the same byte length', RangeError);
+    },
+    webcrypto: defineLazily({ randomUUID, getRandomValues }, { subtle }),
   },
-  webcrypto: { randomUUID, getRandomValues, subtle: missing('crypto.subtle') },
-};
+  { subtle },
+);

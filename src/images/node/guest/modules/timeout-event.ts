@@ -1,4 +1,4 @@
-/** The method `setTimeout` of sockets and requests. Simplified: the time runs from the call, since data comes all at once. */
+/** The method `setTimeout` of requests and their sockets. Simplified: the time runs from the call, since data comes all at once. */
 
 import type { EventEmitter } from 'node:events';
 import type { Task } from '../core/loop.ts';

@@ -1,7 +1,7 @@
+import types from 'node:util/types';
 import { requireFunction } from '../core/errors.ts';
 import { library } from '../core/host.ts';
 import { defineLazily } from '../core/lazy.ts';
-import { fillGaps } from '../gaps.ts';
 import { type Operation, PROMISIFIED, withCallback } from './callbacks.ts';
 import { format } from './console.ts';
 import { isDeepEqual } from './deep-equal.ts';
@@ -64,17 +64,6 @@ function styleText(
   if (validateStream && !stream.isTTY) return text;
   return codes.reduceRight((inner, [on, off]) => `\x1b[${on}m${inner}\x1b[${off}m`, text);
 }
-
-const types = {
-  isDate: (value: unknown): boolean => value instanceof Date,
-  isMap: (value: unknown): boolean => value instanceof Map,
-  isSet: (value: unknown): boolean => value instanceof Set,
-  isRegExp: (value: unknown): boolean => value instanceof RegExp,
-  isPromise: (value: unknown): boolean => value instanceof Promise,
-  isUint8Array: (value: unknown): boolean => value instanceof Uint8Array,
-  isNativeError: Error.isError,
-};
-fillGaps(types, 'util.types.', 'isAsyncFunction isGeneratorFunction isProxy isTypedArray isArrayBuffer');
 
 export default defineLazily(
   {

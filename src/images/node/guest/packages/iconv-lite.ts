@@ -1,10 +1,12 @@
-/** What Express needs of `iconv-lite`, for the charsets that `Buffer` knows. */
+/** What Express and `mysql2` need of `iconv-lite`, for the charsets that `Buffer` knows. */
 
 import { StringDecoder } from 'node:string_decoder';
 import { gap } from '../gaps.ts';
 
 const ENCODINGS: Readonly<Record<string, BufferEncoding>> = {
   utf8: 'utf8',
+  // MySQL's old `utf8` has no characters in which the two differ.
+  cesu8: 'utf8',
   utf16le: 'utf16le',
   iso88591: 'latin1',
   latin1: 'latin1',
@@ -19,6 +21,11 @@ export const encodingExists = (charset: string): boolean => Buffer.isEncoding(en
 
 export const decode = (bytes: Buffer, charset: string): string =>
   bytes.toString(encodingOf(charset)).replace(/^\uFEFF/, '');
+
+export const getEncoder = (charset: string): { write(text: string): Buffer; end(): void } => ({
+  write: (text) => Buffer.from(text, encodingOf(charset)),
+  end() {},
+});
 
 export function getDecoder(charset: string): Pick<StringDecoder, 'write' | 'end'> {
   const decoder = new StringDecoder(encodingOf(charset));

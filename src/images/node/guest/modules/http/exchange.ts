@@ -39,7 +39,7 @@ class Line {
     this.#listener = listener;
     const settings = { hold: pool !== null, tls, timeoutMs: TIMEOUT_MS };
     this.#connection = new Connection(host, port, message, settings, {
-      answer: (reply, remote) => this.#answered(reply, remote),
+      answer: (reply, remote, local) => this.#answered(reply, remote, local),
       error: (error) => this.#failed(Reflect.get(error, 'code') === 'ECONNRESET' ? hangUpError() : error),
       closed: () => this.#failed(hangUpError()),
     });
@@ -69,7 +69,7 @@ class Line {
     listener?.error(error);
   }
 
-  #answered(reply: Reply, remote: CallEnd): void {
+  #answered(reply: Reply, remote: CallEnd, local: CallEnd): void {
     const listener = this.#listener;
     this.#listener = null;
     if (!this.#pool || asksToClose(reply.headers) || reply.status === 0) this.#close();
@@ -80,7 +80,7 @@ class Line {
     }
     // The server speaks another protocol, as a database does.
     if (reply.status === 0) listener?.error(coded('HPE_INVALID_CONSTANT', 'Parse Error: Expected HTTP/'));
-    else listener?.answer(reply, remote);
+    else listener?.answer(reply, remote, local);
   }
 }
 

@@ -1,9 +1,9 @@
 import { EventEmitter } from 'node:events';
 import { Readable } from 'node:stream';
 import type { CallEnd } from '../../../../../protocol/network-call.ts';
-import { call } from '../../core/host.ts';
 import { nextTick, type Task } from '../../core/loop.ts';
 import { fillGaps } from '../../gaps.ts';
+import { addressFacing } from '../net/local-address.ts';
 import { setTimeoutOf } from '../timeout-event.ts';
 
 export type Headers = Record<string, string | string[]>;
@@ -30,12 +30,7 @@ export class Socket extends EventEmitter {
   }
 
   get localAddress(): string {
-    const own = call('interfaces').map(({ address }) => address.split('/')[0]!);
-    const peer = this.remoteAddress.replace('::ffff:', '');
-    const shared = (address: string): number => [...address].findIndex((digit, index) => digit !== peer[index]) >>> 0;
-    // The nearest of the container's addresses is on the network of the peer.
-    const nearest = ['127.0.0.1', ...own].reduce((best, one) => (shared(one) >= shared(best) ? one : best));
-    return this.remoteAddress.slice(0, -peer.length) + nearest;
+    return addressFacing(this.remoteAddress);
   }
 
   address(): object {

@@ -1,0 +1,236 @@
+/** `net.Socket`, on a stream of the simulation. Simplified: the kernel takes all bytes at once, so nothing pushes back. */
+
+import { Duplex } from 'node:stream';
+import type { CallEnd } from '../../../../../protocol/network-call.ts';
+import { Connection } from '../../connection.ts';
+import { coded, received } from '../../core/errors.ts';
+import { type Handle, later, nextTick, type Task } from '../../core/loop.ts';
+import { fillGaps, gap } from '../../gaps.ts';
+import { charactersOf, fromCharacters, utf8Characters } from '../bytes.ts';
+
+/** About when Linux gives up. */
+const CONNECT_TIMEOUT_MS = 127_000;
+
+const OPENING = { protocol: 'text', method: '', path: '', host: '', headers: {}, body: '', connectOnly: true } as const;
+
+/** One end of a connection. */
+export interface Link extends Handle {
+  write(bytes: string): void;
+  end(): void;
+  close(): void;
+}
+
+export interface SocketOptions {
+  allowHalfOpen?: boolean;
+  signal?: AbortSignal;
+  keepAlive?: boolean;
+  keepAliveInitialDelay?: number;
+}
+
+interface Target {
+  port?: unknown;
+  host?: unknown;
+  path?: unknown;
+  timeout?: number;
+}
+
+type Callback = (error?: Error | null) => void;
+type Chunk = { chunk: Uint8Array | string; encoding: BufferEncoding };
+
+/** How a server attaches a socket to its end of a connection, and passes on what the client does. */
+export const ATTACH = Symbol('attach');
+export const RECEIVE = Symbol('receive');
+export const RECEIVE_END = Symbol('receive end');
+
+function bytesOf({ chunk, encoding }: Chunk): string {
+  if (typeof chunk !== 'string') return charactersOf(chunk);
+  return encoding === 'utf8' ? utf8Characters(chunk) : charactersOf(Buffer.from(chunk, encoding));
+}
+
+function portOf({ port, path }: Target): number {
+  if (path || (typeof port === 'string' && Number.isNaN(Number(port)))) gap('connecting to a Unix socket');
+  if (port === undefined)
+    throw coded('ERR_MISSING_ARGS', 'The "options" or "port" or "path" argument must be specified', TypeError);
+  if (Number.isInteger(Number(port)) && Number(port) >= 0 && Number(port) < 65536) return Number(port);
+  throw coded('ERR_SOCKET_BAD_PORT', `Port should be >= 0 and < 65536. ${received(port)}.`, RangeError);
+}
+
+const familyOf = (end: CallEnd | undefined): string | undefined => end && (end.address.includes(':') ? 'IPv6' : 'IPv4');
+
+export default class Socket extends Duplex {
+  connecting = false;
+  bytesRead = 0;
+  bytesWritten = 0;
+  timeout: number | undefined;
+  #link: Link | undefined;
+  #remote: CallEnd | undefined;
+  #local: CallEnd | undefined;
+  #hasRef = true;
+  #hasPeerEnded = false;
+  #timer: NodeJS.Timeout | undefined;
+  /** The idle time before the first probe, where 0 is the system's. Null without probes. */
+  keepAliveMs: number | null = null;
+
+  constructor({ allowHalfOpen = false, signal, keepAlive, keepAliveInitialDelay }: SocketOptions = {}) {
+    super({ allowHalfOpen, emitClose: false, decodeStrings: false, ...(signal && { signal }) });
+    if (keepAlive) this.setKeepAlive(true, keepAliveInitialDelay);
+  }
+
+  connect(...args: unknown[]): this {
+    if (typeof args.at(-1) === 'function') this.once('connect', args.pop() as Task);
+    const target = (typeof args[0] === 'object' ? args[0] : { port: args[0], host: args[1] }) as Target;
+    const port = portOf(target);
+    if (target.timeout) this.setTimeout(target.timeout);
+    // A socket may connect again after it has closed.
+    if (this.destroyed) (this as unknown as { _undestroy(): void })._undestroy();
+    this.connecting = true;
+    this.#hasPeerEnded = false;
+    const settings = { hold: true, timeoutMs: CONNECT_TIMEOUT_MS };
+    const link: Link = new Connection(String(target.host || 'localhost'), port, OPENING, settings, {
+      answer: (_reply, remote, local) => {
+        this[ATTACH](link, remote, local);
+        this.emit('connect');
+        this.emit('ready');
+      },
+      chunk: (bytes) => this[RECEIVE](bytes),
+      closed: () => this[RECEIVE_END](),
+      error: (error) => this.destroy(error),
+    });
+    this.#link = this.#hasRef ? link : link.unref();
+    return this;
+  }
+
+  [ATTACH](link: Link, remote: CallEnd, local: CallEnd): void {
+    this.#link = link;
+    this.#remote = remote;
+    this.#local = local;
+    this.connecting = false;
+    this.#timer?.refresh();
+  }
+
+  [RECEIVE](bytes: string): void {
+    this.bytesRead += bytes.length;
+    this.#timer?.refresh();
+    this.push(Object.setPrototypeOf(fromCharacters(bytes), Buffer.prototype));
+  }
+
+  [RECEIVE_END](): void {
+    this.#hasPeerEnded = true;
+    this.push(null);
+    this.read(0);
+  }
+
+  override _read(): void {}
+
+  override write(chunk: unknown, encoding?: BufferEncoding | Callback, callback?: Callback): boolean {
+    if (!this.#hasPeerEnded || !this.writableEnded) return super.write(chunk, encoding as BufferEncoding, callback);
+    const error = coded('EPIPE', 'This socket has been ended by the other party');
+    nextTick(() => (typeof encoding === 'function' ? encoding : callback)?.(error));
+    this.destroy(error);
+    return false;
+  }
+
+  override _write(chunk: Chunk['chunk'], encoding: BufferEncoding, callback: Callback): void {
+    this.#send(bytesOf({ chunk, encoding }), callback);
+  }
+
+  override _writev(chunks: Chunk[], callback: Callback): void {
+    this.#send(chunks.map(bytesOf).join(''), callback);
+  }
+
+  #send(bytes: string, callback: Callback): void {
+    if (this.connecting) return void this.once('connect', () => this.#send(bytes, callback));
+    if (!this.#link) return callback(coded('ERR_SOCKET_CLOSED', 'Socket is closed'));
+    this.bytesWritten += bytes.length;
+    this.#timer?.refresh();
+    this.#link.write(bytes);
+    callback();
+  }
+
+  override _final(callback: Callback): void {
+    if (this.connecting) return void this.once('connect', () => this._final(callback));
+    this.#link?.end();
+    callback();
+  }
+
+  override _destroy(error: Error | null, callback: Callback): void {
+    this.connecting = false;
+    clearTimeout(this.#timer);
+    this.#link?.close();
+    this.#link = undefined;
+    callback(error);
+    later(() => this.emit('close', Boolean(error)));
+  }
+
+  destroySoon(): void {
+    if (this.writableFinished) this.destroy();
+    else this.end().once('finish', () => this.destroy());
+  }
+
+  /** Emits `timeout` after this long without traffic. 0 cancels that. */
+  setTimeout(timeoutMs: number, callback?: Task): this {
+    if (this.destroyed) return this;
+    if (callback) this[timeoutMs > 0 ? 'once' : 'off']('timeout', callback);
+    this.timeout = timeoutMs;
+    clearTimeout(this.#timer);
+    this.#timer = timeoutMs > 0 ? setTimeout(() => this.emit('timeout'), timeoutMs).unref() : undefined;
+    return this;
+  }
+
+  setKeepAlive(isEnabled = false, initialDelayMs = 0): this {
+    this.keepAliveMs = isEnabled ? initialDelayMs : null;
+    return this;
+  }
+
+  /** The simulation has no delay to turn off. */
+  setNoDelay(): this {
+    return this;
+  }
+
+  ref(): this {
+    this.#hasRef = true;
+    this.#link?.ref();
+    return this;
+  }
+
+  unref(): this {
+    this.#hasRef = false;
+    this.#link?.unref();
+    return this;
+  }
+
+  get pending(): boolean {
+    return !this.#link || this.connecting;
+  }
+
+  get readyState(): string {
+    if (this.connecting) return 'opening';
+    if (this.readable) return this.writable ? 'open' : 'readOnly';
+    return this.writable ? 'writeOnly' : 'closed';
+  }
+
+  get remoteAddress(): string | undefined {
+    return this.#remote?.address;
+  }
+
+  get remotePort(): number | undefined {
+    return this.#remote?.port;
+  }
+
+  get remoteFamily(): string | undefined {
+    return familyOf(this.#remote);
+  }
+
+  get localAddress(): string | undefined {
+    return this.#local?.address;
+  }
+
+  get localPort(): number | undefined {
+    return this.#local?.port;
+  }
+
+  address(): object {
+    return this.#local ? { address: this.#local.address, family: familyOf(this.#local), port: this.#local.port } : {};
+  }
+}
+fillGaps(Socket.prototype, 'net.Socket#', 'resetAndDestroy');
