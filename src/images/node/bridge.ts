@@ -47,7 +47,7 @@ export type KeySettings = { password: string; salt: string; length: number } & (
 export interface Guest {
   /** Handles a `GuestEvent`, given as JSON, with all ticks and jobs that follow. An escaping error counts as our fault. */
   deliver(event: string): void;
-  /** Loads a module before any process exists. Of all calls, only `installed` and `now` are answered. */
+  /** Loads a module before any process exists. Of all calls, only `installed` and `now` are answered, and `Math.random` is constant. */
   preload(specifier: string): void;
   /** Returns the name of the module that `importer` means. What it throws reaches the importer. */
   resolveModule(importer: string, specifier: string): string;

@@ -66,6 +66,8 @@ async function bundle() {
     },
     platform: 'neutral',
     resolve: { mainFields: ['main'] },
+    // `ioredis` leaves the frames that name its folder out of a stack trace. `long` tries WebAssembly, which is a gap.
+    transform: { define: { __dirname: '"node:"', WebAssembly: 'undefined' } },
     plugins: [guestModules],
     output: {
       format: 'cjs',

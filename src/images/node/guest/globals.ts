@@ -40,7 +40,12 @@ for (const [entry, names] of Object.entries(PROVIDED))
   for (const name of names) defineLazily(globalThis, { [name]: () => provide(entry, names)[name] });
 defineLazily(globalThis, {
   crypto: () => library<typeof import('node:crypto')>('crypto').webcrypto,
-  navigator: () => ({ userAgent: `Node.js/${majorVersion()}`, language: 'en-US' }),
+  navigator: () => ({
+    get userAgent() {
+      return `Node.js/${majorVersion()}`;
+    },
+    language: 'en-US',
+  }),
 });
 fillRealNames('globalThis', globalThis);
 

@@ -89,8 +89,9 @@ export const REPLACED: Readonly<Record<string, string>> = {
   'supports-color': './packages/absent.cjs',
   'abort-controller': './packages/absent.cjs',
   'form-data': './packages/absent.cjs',
-  // The clients need these only for TLS to Amazon, for a native driver, on Cloudflare and for metrics.
+  // The clients need these only for TLS to Amazon, for a native driver, on Cloudflare, for metrics and for debugging.
   'aws-ssl-profiles': './packages/absent.cjs',
+  cardinal: './packages/absent.cjs',
   'pg-native': './packages/absent.cjs',
   'pg-cloudflare': './packages/absent.cjs',
   '@opentelemetry/api': './packages/absent.cjs',

@@ -180,7 +180,7 @@ export class Machine {
     this.hasChanged = true;
     js.exports.fuel.value = MOST_INSTRUCTIONS;
     for (const [specifier, version] of Object.entries(modules)) {
-      this.host = { installed: () => version, now: () => 0 } as Partial<Host> as Host;
+      this.host = { installed: () => version, now: () => 0, random: () => 0.5 } as Partial<Host> as Host;
       if (this.ask('preload', specifier) === null) throw new Error(js.takeException().text);
     }
     js.exports.qjs_run_gc();
@@ -277,6 +277,7 @@ export class Machine {
 
   private call(name: string, json: string): Value {
     const args = checkedArguments(name, JSON.parse(json));
+    if (!(name in this.host!)) throw new Error(`a preloaded module has made the call ${name} with ${json}`);
     const result = (this.host![name as keyof HostCalls] as (...args: unknown[]) => unknown)(...args);
     if (name === 'exit') throw new Exited();
     const text = JSON.stringify(result) as string | undefined;

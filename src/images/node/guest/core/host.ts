@@ -20,8 +20,8 @@ export function library<Exports>(name: string): Exports {
 /** The bundler names the second argument of each script so. See `boot.ts`. */
 declare const libraryLoader: (name: string) => unknown;
 
-/** How the process was started, and when. It is filled before the program's first line runs. */
-export const started = {} as Start & { atMs: number };
+/** How the process was started, and when. It is filled before the program's first line runs. Preloaded packages ask for the version earlier. */
+export const started = { version: 'v26.0.0' } as Start & { atMs: number };
 
 export const majorVersion = (): number => Number.parseInt(started.version.slice(1), 10);
 

@@ -96,9 +96,11 @@ defineLazily(process, {
   pid: () => started.pid,
   ppid: () => Math.min(1, started.pid - 1),
   arch: () => started.arch,
-  version: () => started.version,
-  versions: () => ({ node: started.version.slice(1) }),
   execArgv: () => started.options,
+});
+Object.defineProperties(process, {
+  version: { get: () => started.version, enumerable: true },
+  versions: { get: () => ({ node: started.version.slice(1) }), enumerable: true },
 });
 defineLazily(process, { stdin: inputStream }, false);
 Object.defineProperty(process, Symbol.toStringTag, { value: 'process' });
