@@ -60,7 +60,10 @@ const ENDED_IN = {
   standInCode: 17,
   /** A real password hash accepted any password, and a container or service failed if its random name was taken. */
   uncheckedHashesAndNames: 17,
-  /** Redis read its snapshot despite `appendonly`, took no timed snapshots, and accepted any value for either. */
+  /**
+   * Redis read its snapshot despite `appendonly`, took no timed snapshots, and accepted any value for either. `psql` and
+   * `mysql` succeeded although they had skipped a statement.
+   */
   lenientDefaults: 18,
 } as const;
 

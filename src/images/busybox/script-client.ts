@@ -82,6 +82,7 @@ function clientIo(
     facts: { interfaces, nameserver, listening },
     stdin,
     isTerminal: false,
+    isTyped: context.tty,
     env: Object.fromEntries(
       context.config.env.map((entry) => [entry.split('=')[0]!, entry.slice(entry.indexOf('=') + 1)]),
     ),

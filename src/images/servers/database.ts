@@ -16,13 +16,24 @@ import { loginLine, type SqlAnswer } from '../../lib/clients/psql.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { isGoneFrom } from '../catalogue/image-tools.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
-import type { ServerData } from '../sql/data.ts';
+import { INIT_FILE, type ServerData } from '../sql/data.ts';
+import { initialSettings, isSimulated } from '../sql/settings.ts';
+import { countOf } from '../sql/store/heap.ts';
 import { listenAt } from './bind-address.ts';
 import { foreignData, noteOptions } from './data-file.ts';
 import { type DatabaseImage, MYSQL, POSTGRES } from './database-images.ts';
 import { derived } from './derived-context.ts';
 import { endsOnSignal, jsonObject, variable } from './http-server.ts';
-import { announceShutdown, disconnect, execute, receive, SERVE, type SqlServer, serve } from './sql-connections.ts';
+import {
+  announceShutdown,
+  disconnect,
+  execute,
+  flavourOf,
+  receive,
+  SERVE,
+  type SqlServer,
+  serve,
+} from './sql-connections.ts';
 import { readServerData, writeServerData } from './sql-files.ts';
 import { SQL_FILE } from './stored-data.ts';
 
@@ -126,7 +137,7 @@ function begin(
 }
 
 function countsOf({ tables }: ServerData): { row: number; table: number } {
-  return { row: tables.reduce((sum, { rows }) => sum + rows.length, 0), table: tables.length };
+  return { row: tables.reduce((sum, table) => sum + countOf(table), 0), table: tables.length };
 }
 
 function refuse(context: ProgramContext, lines: string, code: number): null {
@@ -194,9 +205,14 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
   const options = argv
     .slice(1)
     .flatMap((word) => /^(?:--([\w.-]+)|([\w.-]+)=|(-[^cpP]))/.exec(word)?.slice(1).find(Boolean) ?? []);
+  const flavour = flavourOf(context, kind, server);
   noteOptions(
     context,
-    options.filter((name) => !/^(port|datadir|listen[-_]addresses|bind[-_]address)$/.test(name)),
+    options.filter(
+      (name) =>
+        !/^(port|datadir|listen[-_]addresses|bind[-_]address)$/.test(name) &&
+        !isSimulated(flavour, name.replaceAll('-', '_')),
+    ),
   );
   const initFiles = saved ? null : (context.files.list(INIT_DIRECTORY) ?? []).filter((name) => !name.startsWith('.'));
   return { ...server, initFiles };
@@ -238,7 +254,13 @@ function continueStart(context: ProgramContext, kind: DatabaseImage, state: Data
   if (name.endsWith('.sh') && CONFIG_FILES.some((file) => text?.includes(file))) context.log('stderr', CONFIG_NOTE);
   if (name.endsWith('.sh')) return startScript(context, kind, state, initShell, path);
   const script = { text: isRun ? (text ?? '') : '', outcomes: [], notes: [] };
-  const { answer } = execute(context, kind, state, { id: -1, ...kind.owner(context) }, script);
+  const { answer } = execute(
+    context,
+    kind,
+    state,
+    { id: INIT_FILE, ...kind.owner(context), settings: initialSettings(flavourOf(context, kind, state)) },
+    script,
+  );
   for (const note of answer?.notes ?? []) context.log('stderr', note);
   if (!answer || answer.ok) context.schedule(1, CONTINUE);
   else if (kind === MYSQL) refuse(context, mysqlError(answer), 1);

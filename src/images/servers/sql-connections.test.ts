@@ -1,17 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
-import { sqlServer } from '../../testing/fixtures/runtime/sql-driver.ts';
-
-function bank(image = 'postgres:17') {
-  const server = sqlServer(image);
-  const [a, b] = [server.connect(), server.connect()];
-  a.query('CREATE TABLE accounts (id INT PRIMARY KEY, money INT)');
-  a.query('INSERT INTO accounts VALUES (1, 10), (2, 20)');
-  return { ...server, a, b };
-}
-const MONEY = 'SELECT money FROM accounts ORDER BY id';
-const raise = (id) => `UPDATE accounts SET money = money + 1 WHERE id = ${id}`;
+import { bank, MONEY, raise, sqlServer } from '../../testing/fixtures/runtime/sql-driver.ts';
 
 describe.for(['postgres:17', 'mysql:8.4'])('transactions in %s', (image) => {
   it('hide their changes, and make only writers of the same row wait', () => {

@@ -11,7 +11,8 @@ import type { DriverHeader, SqlAnswer } from '../../lib/clients/psql.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Connection, Script, ServerData } from '../sql/data.ts';
-import type { Session } from '../sql/session.ts';
+import { microsFor, type Session } from '../sql/session.ts';
+import { type Flavour, initialSettings } from '../sql/settings.ts';
 import { sqlEngine } from '../sql/sql.on-demand.ts';
 import { type DatabaseImage, isMariaDb } from './database-images.ts';
 import { jsonObject, secretVariable } from './http-server.ts';
@@ -29,19 +30,14 @@ export interface SqlServer {
   /** The records that the init files have created, if the data directory was initialized in this container. */
   seeded?: RecordCounts;
   connections: Map<number, Connection & { isDriver?: boolean }>;
-  /** The requests that have not been answered, oldest first. One that has its `answer` sleeps until `dueAt`. */
-  pending: { id: number; isHeld: boolean; script: Script; answer?: SqlAnswer; dueAt?: Micros }[];
+  /** The requests that have not been answered, oldest first. One that has its `answer` waits until the server is free. */
+  pending: { id: number; isHeld: boolean; script: Script; answer?: SqlAnswer; wakesAt?: Micros }[];
   /** A heavy query keeps all others waiting until then. */
   busyUntil: Micros;
 }
 
 /** The timer that goes on with the pending requests. */
 export const SERVE = 'serve';
-
-/** Up to this much work, a query takes no time. More takes time, so that a program cannot repeat it without end. */
-const FREE_STEPS = 500_000;
-const MICROS_PER_STEP = 0.5;
-const LONGEST_SLEEP_SECONDS = 86_400;
 
 const HEADER: v.GenericSchema<DriverHeader> = v.object({
   dialect: v.picklist(['postgres', 'mysql']),
@@ -157,7 +153,13 @@ export function receive(
   // Touches the file first, so that on a lost NFS mount the query waits before it has changed anything.
   context.files.stat(server.file);
   if (!server.connections.has(id))
-    server.connections.set(id, { id, user: login.user, database: login.database, isDriver });
+    server.connections.set(id, {
+      id,
+      user: login.user,
+      database: login.database,
+      settings: initialSettings(flavourOf(context, kind, server)),
+      isDriver,
+    });
   server.pending.push({ id, isHeld: hold, script });
   serve(context, kind, server);
 }
@@ -175,23 +177,20 @@ export function serve(context: ProgramContext, kind: DatabaseImage, server: SqlS
   for (let i = 0; i < server.pending.length && context.now >= server.busyUntil; i++) {
     const request = server.pending[i]!;
     if (!request.answer) {
-      const { answer, steps, sleep } = execute(
-        context,
-        kind,
-        server,
-        server.connections.get(request.id)!,
-        request.script,
-      );
-      if (steps > FREE_STEPS) server.busyUntil = context.now + Math.round(steps * MICROS_PER_STEP);
-      const dueAt = Math.max(
-        server.busyUntil,
-        context.now + seconds(answer ? Math.min(sleep, LONGEST_SLEEP_SECONDS) : 0),
-      );
-      for (const time of new Set([server.busyUntil, dueAt]))
-        if (time > context.now) context.schedule(time - context.now, SERVE);
-      if (answer) Object.assign(request, { answer, dueAt });
+      const { script } = request;
+      const { length } = script.outcomes;
+      const { answer, steps } = execute(context, kind, server, server.connections.get(request.id)!, script);
+      if (microsFor(steps) > 0) {
+        server.busyUntil = context.now + microsFor(steps);
+        context.schedule(microsFor(steps), SERVE);
+      }
+      const wakesAt = (script.pause?.until ?? Number.POSITIVE_INFINITY) - SIMULATION_EPOCH_MS * 1000;
+      if (wakesAt !== request.wakesAt && Number.isFinite(wakesAt)) context.schedule(wakesAt - context.now, SERVE);
+      Object.assign(request, { answer, wakesAt });
+      // The statements before its pause may have ended a transaction too.
+      if (!answer && script.outcomes.length > length) i = -1;
     }
-    if (!request.answer || request.dueAt! > context.now) continue;
+    if (!request.answer || context.now < server.busyUntil) continue;
     respond(context, request.id, request.answer);
     server.pending.splice(i, 1);
     if (!request.isHeld) server.connections.delete(request.id);
@@ -200,7 +199,19 @@ export function serve(context: ProgramContext, kind: DatabaseImage, server: SqlS
   }
 }
 
-/** Runs a script as far as it can. It has no answer while it waits for a lock. */
+export function flavourOf(
+  context: ProgramContext,
+  kind: DatabaseImage,
+  { settings, port }: Pick<SqlServer, 'settings' | 'port'>,
+): Flavour {
+  return {
+    dialect: kind.name,
+    isMariaDb: kind.name === 'mysql' && isMariaDb(context),
+    settings: { version: kind.version(context), hostname: context.hostname, ...settings, port: String(port) },
+  };
+}
+
+/** Runs a script as far as it can. It has no answer while it sleeps, or waits for a lock. */
 export function execute(
   context: ProgramContext,
   kind: DatabaseImage,
@@ -208,7 +219,7 @@ export function execute(
   connection: Connection,
   script: Script,
 ) {
-  const { data, file, port, initFiles, connections } = server;
+  const { data, file, initFiles, connections } = server;
   if (script.text === '') {
     const answer: SqlAnswer = {
       ok: true,
@@ -217,14 +228,13 @@ export function execute(
       rows: [],
       ...(script.notes.length > 0 && { notes: script.notes }),
     };
-    return { answer, steps: 0, sleep: 0 };
+    return { answer, steps: 0 };
   }
   const session: Session = {
-    dialect: kind.name,
-    isMariaDb: kind.name === 'mysql' && isMariaDb(context),
+    ...flavourOf(context, kind, server),
+    flags: server.settings,
     server: context.containerId,
     data,
-    settings: { version: kind.version(context), hostname: context.hostname, ...server.settings, port: String(port) },
     connection,
     connections,
     script,
@@ -233,13 +243,14 @@ export function execute(
     random: () => context.random('sql').float(),
     isInit: initFiles !== null,
     isLenient: context.earlier.includes('standInCode'),
+    skipsGaps: context.earlier.includes('lenientDefaults'),
     calls: [],
     steps: 0,
     sleep: 0,
   };
   const answer = sqlEngine().runSql(session);
   if (session.hasWritten) writeServerData(context, file, data);
-  return { answer, steps: session.steps, sleep: session.sleep };
+  return { answer, steps: session.steps };
 }
 
 /** PostgreSQL tells its drivers why their connections end. */

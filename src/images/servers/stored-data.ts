@@ -40,14 +40,16 @@ function contentsOf({ key, row, table }: RecordCounts): VolumeContents | null {
 
 /**
  * Counts the records in a data file, which is JSON: `values` has Redis's key-value pairs, and `tables` SQL's tables, of
- * whose rows `paged` more are in other files. Any other text gives no counts.
+ * whose rows `paged` more are in other files, and `removed` are gone. Any other text gives no counts.
  */
 export function recordsIn(text: string): RecordCounts {
   const { tables, values } = jsonObject(text) ?? {};
   if (Array.isArray(values)) return keyCounts(values.map((entry) => entry?.[1]));
   if (!Array.isArray(tables)) return {};
   const row = tables.reduce<number>(
-    (sum, table) => sum + (Array.isArray(table?.rows) ? table.rows.length + (Number(table.paged) || 0) : 0),
+    (sum, table) =>
+      sum +
+      (Array.isArray(table?.rows) ? table.rows.length + (Number(table.paged) || 0) - (Number(table.removed) || 0) : 0),
     0,
   );
   return { row, table: tables.length };

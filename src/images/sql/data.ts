@@ -1,7 +1,7 @@
 /** The plain data of a SQL server: what its data directory holds, and what it keeps for each connection. */
 import type { Node } from '@pgsql/types';
 import * as v from 'valibot';
-import type { SqlOutcome } from '../../lib/clients/psql.ts';
+import type { SqlOutcome, SqlResult } from '../../lib/clients/psql.ts';
 
 export type Dialect = 'postgres' | 'mysql';
 
@@ -75,7 +75,21 @@ export interface Constraint {
   readonly check?: Node;
 }
 
-export interface Table {
+/** Rows, of which some have been removed since. Both lists may grow at their end. Any other change must replace both. */
+export interface Heap {
+  rows: Row[];
+  /** The ids of those rows. */
+  removed: number[];
+}
+
+/** The lengths of a heap's lists at some time. */
+export interface Version {
+  rows: number;
+  removed: number;
+}
+
+/** Its heap has the committed rows. */
+export interface Table extends Heap {
   /** Names its page files, and stays when the table is renamed. */
   readonly id: string;
   readonly name: string;
@@ -84,10 +98,10 @@ export interface Table {
   readonly constraints: readonly Constraint[];
   /** Present if it is a view. */
   readonly query?: Node;
-  /** The committed rows. The list may grow at its end. Any other change must replace it. */
-  rows: Row[];
   /** How many of the first rows are in page files. */
   paged?: number;
+  /** How many of the first removals the page files know of. */
+  erased?: number;
 }
 
 export const PAGE_ROWS = 64;
@@ -109,12 +123,18 @@ export const SERVER_SETTINGS = v.object({
 /** The contents of a data directory. */
 export type ServerData = v.InferOutput<typeof SERVER_SETTINGS> & { tables: Table[] };
 
-/** A transaction's changes to one table. `removed` and `locked` are committed rows, which are known by their values. */
-export interface Draft {
-  added: Row[];
-  removed: Row[];
-  locked: Row[];
+/** A transaction's changes to one table: the rows that it has added, and the ids of any that it has removed or locked. */
+export interface Draft extends Heap {
+  /** For each added row, the id of the committed row that it replaces, or -1. */
+  replaced: number[];
+  locked: number[];
 }
+
+/** The version of each table that a transaction reads. `origins` leads from a later row to the one that it sees. */
+export type Snapshot = Map<string, Version & { origins?: Map<number, number> }>;
+
+/** By name. A change replaces the object. */
+export type Settings = Readonly<Record<string, string>>;
 
 /** What a transaction has changed, by the table's id. */
 export interface Changes {
@@ -134,20 +154,32 @@ export interface Transaction {
   locks?: string[];
   /** In PostgreSQL, an error ends all work until the rollback. */
   isAborted?: boolean;
+  /** Whether its isolation level is REPEATABLE READ, once that is settled. Otherwise it is READ COMMITTED. */
+  isRepeatable?: boolean;
+  hasQueried?: boolean;
+  snapshot?: Snapshot;
+  /** Those of PostgreSQL's `SET LOCAL`. */
+  settings?: Settings;
+  /** The connection's, to which PostgreSQL's rollback returns. */
+  readonly settingsBefore: Settings;
 }
+
+/** The id of the connection that runs an init file, all at once. */
+export const INIT_FILE = -1;
 
 export interface Connection {
   readonly id: number;
   readonly user: string;
   database: string;
+  settings: Settings;
+  /** After MySQL's `SET TRANSACTION`. */
+  isNextRepeatable?: boolean;
   transaction?: Transaction;
   /** The connection whose transaction it waits for. */
   waitsFor?: number;
   /** Its advisory locks, each as often as it was taken. */
   locks?: string[];
   lastInsertId?: number;
-  /** After `SET FOREIGN_KEY_CHECKS = 0` in MySQL. */
-  ignoresForeignKeys?: boolean;
 }
 
 /** A request that has not been answered yet. */
@@ -160,6 +192,26 @@ export interface Script {
   /** Those of the statements that have run. */
   outcomes: SqlOutcome[];
   notes: string[];
+  /** psql's `ON_ERROR_STOP`, if the script has set it. */
+  stopsOnError?: boolean;
+  /** Present while the next statement waits or sleeps. */
+  pause?: Pause;
+  /** A client has asked to end the statement that waits or sleeps. */
+  isCancelled?: boolean;
+}
+
+/** Its times are in microseconds since the Unix epoch. */
+export interface Pause {
+  /** When the statement began. */
+  readonly since: number;
+  /** When it ends, or runs out of time. */
+  readonly until: number;
+  /** The connection that it waits for, and since when. */
+  readonly blocked?: { by: number; since: number };
+  /** A statement that sleeps has run already. */
+  readonly ran?: { result: SqlResult; before: Changes; endsAt: number };
+  /** It has waited for a transaction that creates a table of the same name. */
+  readonly isRival?: boolean;
 }
 
 /** Quotes a string as an SQL literal. */

@@ -1,12 +1,18 @@
 /**
- * Runs the statements of a request. One that is not simulated is an error for a program's driver. In a script, it is
- * skipped with a note.
+ * Runs the statements of a request. One that is not simulated is an error wherever an error would end the request.
+ * Otherwise, and in init files, it is skipped with a note.
  */
-import { KEEP_GOING, type SqlAnswer, type SqlOutcome, type SqlResult } from '../../lib/clients/psql.ts';
+import {
+  ON_ERROR_STOP,
+  type SqlAnswer,
+  type SqlOutcome,
+  type SqlResult,
+  stopsOnError,
+} from '../../lib/clients/psql.ts';
 import { memoized } from '../../lib/memoized.ts';
 import { Blocked, mysqlSyntaxError, NotSimulated, SqlError } from './errors.ts';
 import { done, isMysql, type Session, spend } from './session.ts';
-import { control } from './statements/control.ts';
+import { control, settleIsolation } from './statements/control.ts';
 import {
   alterTable,
   createEnum,
@@ -20,9 +26,11 @@ import {
 import { insert, insertOfCopy, remove, select, update } from './statements/queries.ts';
 import { runServerStatement } from './statements/server.ts';
 import { trimMirrors } from './store/mirror.ts';
-import { begin, commit, copyOf } from './store/transactions.ts';
+import { takeSnapshot } from './store/snapshots.ts';
+import { begin, commit, copyOf, rollBack } from './store/transactions.ts';
 import { as, lacking, type NodeName, type NodeOf, nameOf, namesOf, parse, type Statement } from './syntax/parse.ts';
 import { statementsOf, TOKENS, unescaped } from './syntax/script.ts';
+import { sleep, waitFor } from './timeouts.ts';
 
 const STATEMENTS: { [Name in NodeName]?: (session: Session, node: NodeOf<Name>, statement: Statement) => SqlResult } = {
   SelectStmt: select,
@@ -46,60 +54,70 @@ const SPLITTERS = {
 };
 
 /**
- * Returns the outcome of the last statement that ran. It stops at an error, unless the script starts with `KEEP_GOING`.
- * Returns null if a statement has to wait for another transaction. A later call then goes on with that statement.
+ * Returns the outcome of the last statement that ran. It stops at an error, unless the script unsets `ON_ERROR_STOP`.
+ * Returns null while a statement sleeps, or waits for another transaction. A later call then goes on with that statement.
  */
 export function runSql(session: Session): SqlAnswer | null {
   const { script, connection } = session;
   const { text, outcomes, values } = script;
-  const keepsGoing = text.startsWith(KEEP_GOING);
-  const statements = SPLITTERS[session.dialect](text.slice(keepsGoing ? KEEP_GOING.length : 0));
+  const statements = SPLITTERS[session.dialect](text.replace(ON_ERROR_STOP, ''));
+  if (outcomes.length === 0) script.stopsOnError = stopsOnError(text);
+  const isStopped = (): boolean => script.stopsOnError !== false && outcomes.at(-1)?.ok === false;
   trimMirrors();
-  // PostgreSQL runs all statements of a driver's query in one transaction. Simplified: those of `psql -c` commit alone.
-  const scope = values && !isMysql(session) ? 'request' : 'statement';
-  while (outcomes.length < statements.length && (keepsGoing || outcomes.at(-1)?.ok !== false)) {
-    begin(session, scope);
+  while (outcomes.length < statements.length && !isStopped()) {
+    // PostgreSQL runs all statements of a driver's query in one transaction. Simplified: those of `psql -c` commit alone.
+    const scope = values && !isMysql(session) ? 'request' : 'statement';
+    begin(session, connection.settings.autocommit === '0' ? 'client' : scope);
     const outcome = outcomeOf(session, statements, outcomes.length);
     if (!outcome) return null;
+    Object.assign(script, { pause: undefined, isCancelled: undefined });
     outcomes.push(outcome);
     if (connection.transaction?.scope === 'statement') commit(session);
   }
   if (connection.transaction?.scope === 'request') commit(session);
+  const stop = isStopped() && script.stopsOnError && { isStopped: true };
   const last = outcomes.pop() ?? { ok: true, ...done('') };
   const notes = [...new Set(script.notes)];
-  return { ...last, ...(outcomes.length > 0 && { earlier: outcomes }), ...(notes.length > 0 && { notes }) };
+  return { ...last, ...stop, ...(outcomes.length > 0 && { earlier: outcomes }), ...(notes.length > 0 && { notes }) };
 }
 
 function outcomeOf(session: Session, statements: readonly string[], index: number): SqlOutcome | null {
   const { connection, script } = session;
   const statement = statements[index]!;
   const transaction = connection.transaction!;
-  const before = copyOf(transaction.changes);
+  const ran = script.pause?.ran;
+  const before = ran?.before ?? copyOf(transaction.changes);
+  const steps = session.steps;
   connection.waitsFor = undefined;
-  session.calls = [];
+  Object.assign(session, { calls: [], sleep: 0, readsSnapshot: false });
   try {
     if (script.values && index === 0) checkRequest(session, statements);
-    if (transaction.isAborted && !/^(ROLLBACK|ABORT|COMMIT|END)\b/i.test(statement))
+    if (transaction.isAborted && !/^(ROLLBACK|ABORT|COMMIT|END|\\)/i.test(statement))
       throw new SqlError('25P02', 'current transaction is aborted, commands ignored until end of transaction block');
-    return { ok: true, ...run(session, statement) };
+    const result = sleep(session, statement, ran?.result ?? run(session, statement), before, session.steps - steps);
+    return result && { ok: true, ...result };
   } catch (error) {
     if (!(error instanceof SqlError || error instanceof NotSimulated || error instanceof Blocked)) throw error;
     transaction.changes = before;
-    if (error instanceof Blocked && !leadsBack(session, error.by)) {
-      connection.waitsFor = error.by;
-      return null;
-    }
-    const outcome = failureOf(session, statement, error instanceof Blocked ? DEADLOCK : error);
-    if (outcome.ok) return outcome;
-    if (transaction.scope !== 'client' || (isMysql(session) && error instanceof Blocked))
-      connection.transaction = undefined;
-    else if (!isMysql(session)) {
-      // The locks go at once.
-      transaction.changes = copyOf(transaction.savepoints.at(-1)?.changes ?? { tables: new Map(), drafts: new Map() });
-      transaction.isAborted = true;
-    }
-    return outcome;
+    if (!(error instanceof Blocked)) return failed(session, statement, error);
+    const reason = leadsBack(session, error.by) ? DEADLOCK : waitFor(session, statement, error);
+    return reason && failed(session, statement, reason);
   }
+}
+
+/** Ends a statement whose own changes have been undone. */
+function failed(session: Session, statement: string, error: SqlError | NotSimulated): SqlOutcome {
+  const transaction = begin(session, 'statement');
+  const outcome = failureOf(session, statement, error);
+  if (outcome.ok) return outcome;
+  // InnoDB gives up the whole transaction after a deadlock or a conflict with its snapshot.
+  if (transaction.scope !== 'client' || (isMysql(session) && outcome.code?.startsWith('40'))) rollBack(session);
+  else if (!isMysql(session)) {
+    // The locks go at once.
+    transaction.changes = copyOf(transaction.savepoints.at(-1)?.changes ?? { tables: new Map(), drafts: new Map() });
+    transaction.isAborted = true;
+  }
+  return outcome;
 }
 
 const DEADLOCK = new SqlError(
@@ -140,6 +158,10 @@ function checkRequest(session: Session, statements: readonly string[]): void {
 function run(session: Session, text: string): SqlResult {
   spend(session, text.length);
   if (text === '\\gexec' && !isMysql(session)) return runResult(session);
+  if (ON_ERROR_STOP.test(text) && !session.script.values) {
+    session.script.stopsOnError = stopsOnError(text);
+    return done('');
+  }
   const [, head, lines] = /^(COPY [^;]{1,2000} FROM stdin);[^\n]*\n(.*)\\\.$/is.exec(text) ?? [];
   const served = runServerStatement(session, text);
   if (served) return served;
@@ -155,10 +177,22 @@ function run(session: Session, text: string): SqlResult {
   }
   const name = nameOf(statement.tree);
   const act = (STATEMENTS[name] ?? lacking()) as (session: Session, node: unknown, statement: Statement) => SqlResult;
+  if (name !== 'TransactionStmt') chooseRows(session, statement);
   const result = act(session, as(name, statement.tree), statement);
   // MySQL cannot roll back a definition, and commits what came before it.
   if (isMysql(session) && /^(CREATE|ALTER|DROP|TRUNCATE)/.test(result.tag)) commit(session);
   return result;
+}
+
+/** Decides whether a statement reads the snapshot. PostgreSQL takes it at the first query, and MySQL at the first read. */
+function chooseRows(session: Session, { tree }: Statement): void {
+  const transaction = begin(session, 'statement');
+  transaction.hasQueried = true;
+  if (!settleIsolation(session) || transaction.scope === 'statement') return;
+  if (!isMysql(session)) takeSnapshot(session);
+  session.readsSnapshot = isMysql(session)
+    ? 'SelectStmt' in tree && !JSON.stringify(tree).includes('"lockingClause"')
+    : /^(Select|Insert|Update|Delete)/.test(nameOf(tree));
 }
 
 /** psql's `\gexec` runs the cells of the last result, instead of printing them. */
@@ -183,10 +217,15 @@ function failureOf(session: Session, statement: string, error: SqlError | NotSim
   const line = statement.replace(/\s+/g, ' ');
   const what = `the SQL statement "${line.length > 60 ? `${line.slice(0, 60)}...` : line}"`;
   const reason = error instanceof NotSimulated ? error.message : '';
-  if (script.values) {
-    const gap = reason ? `${reason} in ${what}` : what;
-    return { ok: false, severity: 'ERROR', code: '0A000', message: `swarmscope: ${gap} is not simulated`, gap };
-  }
+  const gap = reason ? `${reason} in ${what}` : what;
+  const failure: SqlOutcome = {
+    ok: false,
+    severity: 'ERROR',
+    code: '0A000',
+    message: `swarmscope: ${gap} is not simulated`,
+    gap,
+  };
+  if (script.values) return failure;
   if (/^(create|alter|rename|do|delimiter|source|\\i)\b|create database/i.test(statement)) {
     data.skipped = [...new Set([...data.skipped, ...(statement.toLowerCase().match(/\w+/g) ?? [])])];
     session.hasWritten = true;
@@ -194,7 +233,20 @@ function failureOf(session: Session, statement: string, error: SqlError | NotSim
   script.notes.push(
     `swarmscope: ${what} is not simulated, and was skipped.${reason && ` What is missing is ${reason}.`}`,
   );
-  return { ok: true, ...done('') };
+  return maySkip(session, statement)
+    ? { ok: true, ...done('') }
+    : { ...failure, message: GAP, mysql: `1235 (42000): ${GAP}` };
+}
+
+const GAP = 'This is a gap in Swarmscope, not an error in your SQL.';
+
+/**
+ * A client whose exit code says that everything has run fails on a gap. Without `ON_ERROR_STOP`, it may still skip a
+ * statement that only shows something. Init files go on, because their server would otherwise never start.
+ */
+function maySkip({ script, isInit, skipsGaps }: Session, statement: string): boolean {
+  if (isInit || skipsGaps || script.stopsOnError === false) return true;
+  return !script.stopsOnError && /^(SELECT|SHOW|DESC|DESCRIBE|EXPLAIN|STATUS)\b|^\\(?!i|copy)/i.test(statement);
 }
 
 /** The errors in init files that a recorded past knows of. */

@@ -25,10 +25,13 @@ export class NotSimulated extends Error {}
 /** Ends a statement that has to wait for the transaction of another connection. It is then run again. */
 export class Blocked extends Error {
   readonly by: number;
+  /** `name` is that of a table which the other transaction creates. */
+  readonly lock: 'row' | 'table' | 'name' | 'advisory';
 
-  constructor(by: number) {
+  constructor(by: number, lock: Blocked['lock']) {
     super('blocked');
     this.by = by;
+    this.lock = lock;
   }
 }
 

@@ -1,6 +1,6 @@
 /** What the statements of one request see of their server. */
 import type { SqlResult } from '../../lib/clients/psql.ts';
-import type { Cell, Connection, Dialect, Script, ServerData } from './data.ts';
+import type { Cell, Connection, Dialect, Script, ServerData, Settings } from './data.ts';
 import { NotSimulated } from './errors.ts';
 
 export interface Session {
@@ -9,7 +9,10 @@ export interface Session {
   /** Tells this server's tables from those of others in the same process. */
   readonly server: string;
   readonly data: ServerData;
-  readonly settings: Readonly<Record<string, string>>;
+  /** The server's flags, with its version, host name and port. */
+  readonly settings: Settings;
+  /** The flags alone, which `SET GLOBAL` changes. */
+  readonly flags: Record<string, string>;
   readonly connection: Connection;
   readonly connections: ReadonlyMap<number, Connection>;
   readonly script: Script;
@@ -23,17 +26,27 @@ export interface Session {
   readonly isInit: boolean;
   /** True in a recorded past, where databases shared their tables, and init files were hardly checked. */
   readonly isLenient: boolean;
+  /** True in a recorded past, where no script failed on a statement that is not simulated. */
+  readonly skipsGaps: boolean;
   /** The functions that the current statement lends to SQLite. */
   calls: ((...args: Cell[]) => Cell)[];
+  /** The current statement reads the transaction's snapshot, and not the latest rows. */
+  readsSnapshot?: boolean;
   /** The work so far, in steps of SQLite's virtual machine. */
   steps: number;
-  /** The seconds that `pg_sleep` has asked for. */
+  /** The seconds that `pg_sleep` has asked for in the current statement. */
   sleep: number;
   /** Set when the data may have changed. */
   hasWritten?: true;
 }
 
 export const MAX_STEPS = 10_000_000;
+
+/** Up to this much work, a query takes no time. More takes time, so that a program cannot repeat it without end. */
+const FREE_STEPS = 500_000;
+export const MICROS_PER_STEP = 0.5;
+
+export const microsFor = (steps: number): number => (steps > FREE_STEPS ? Math.round(steps * MICROS_PER_STEP) : 0);
 
 /** Counts work, and ends a request that does too much of it. */
 export function spend(session: Session, steps: number): void {
@@ -42,6 +55,8 @@ export function spend(session: Session, steps: number): void {
 }
 
 export const isMysql = ({ dialect }: Session): boolean => dialect === 'mysql';
+
+export const ignoresForeignKeys = ({ connection }: Session): boolean => connection.settings.foreign_key_checks === '0';
 
 export function done(tag: string): SqlResult {
   return { tag, columns: [], rows: [] };

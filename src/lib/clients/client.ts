@@ -38,6 +38,8 @@ export interface ClientIo {
   report?(fact: CommandFact): void;
   /** Asks for the next line of an open standard input, which goes to `typed`. Only a terminal shows the prompt. */
   readLine?(prompt: string): void;
+  /** Those lines come from a terminal, and not from a pipe. */
+  readonly isTyped?: boolean;
   readFile(path: string): string | null;
   writeFile(path: string, text: string): void;
   /** Reports the packages that a package manager has installed. Hosts have every tool already. */

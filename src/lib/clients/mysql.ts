@@ -4,7 +4,7 @@
  */
 import type { CallFailure, CallResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, exitWithError, noteIgnored, tcpCall, textCall } from './client.ts';
-import { loginLine, numberColumns, outcomesOf, type SqlAnswer, type SqlResult } from './psql.ts';
+import { KEEP_GOING, loginLine, numberColumns, outcomesOf, type SqlAnswer, type SqlResult } from './psql.ts';
 
 interface MysqlState {
   host: string;
@@ -15,6 +15,8 @@ interface MysqlState {
   batch: boolean;
   /** `-N`: no column headers. */
   headless: boolean;
+  /** `--force`: it goes on after an error, and succeeds. */
+  isForced: boolean;
 }
 
 /**
@@ -34,6 +36,7 @@ function readArguments(io: ClientIo, args: readonly string[]): { values: Record<
     table: 't',
     'skip-column-names': 'N',
     database: 'D',
+    force: 'f',
   };
   for (let i = 0; i < args.length; i++) {
     const word = args[i]!;
@@ -43,7 +46,7 @@ function readArguments(io: ClientIo, args: readonly string[]): { values: Record<
       values[key] =
         value ??
         (/^([huPeD]|protocol|socket|connect.timeout|default-character-set)$/.test(key) ? (args[++i] ?? '') : '');
-    } else if (/^-[BtNsv]+e?$/.test(word))
+    } else if (/^-[BtNsvf]+e?$/.test(word))
       for (const flag of word.slice(1)) values[flag] = flag === 'e' ? (args[++i] ?? '') : '';
     else if (/^-p/.test(word)) values.p = word.slice(2);
     else if (/^-[huPeDS]/.test(word)) values[word[1]!] = word.length > 2 ? word.slice(2) : (args[++i] ?? '');
@@ -53,16 +56,36 @@ function readArguments(io: ClientIo, args: readonly string[]): { values: Record<
   return { values, operands };
 }
 
-const sqlClient = (name: string): Client<MysqlState> => ({
-  name,
-  start(io, args) {
-    const { values, operands } = readArguments(io, args);
-    const query = values.e ?? io.stdin.trim();
-    if (query !== '') return ask(io, name, { D: operands[0] ?? '', ...values }, query);
-    return exitWithError(io, 'swarmscope: the prompt of mysql is not simulated. Pass a statement with -e.', 1);
-  },
-  answered: print,
-});
+/** The options, and the lines so far, while standard input is being read. */
+interface Reading {
+  values: Record<string, string>;
+  lines: string[];
+  asked?: MysqlState;
+}
+
+const sqlClient = (name: string): Client<Reading> => {
+  const send = (io: ClientIo, state: Reading, query: string): void => {
+    state.asked = ask(io, name, state.values, state.values.f === undefined ? query : KEEP_GOING + query);
+  };
+  return {
+    name,
+    start(io, args) {
+      const { values, operands } = readArguments(io, args);
+      const state: Reading = { values: { D: operands[0] ?? '', ...values }, lines: [] };
+      const query = values.e ?? io.stdin.trim();
+      if (query !== '') send(io, state, query);
+      else if (io.readLine && !io.isTyped) io.readLine('');
+      else return exitWithError(io, 'swarmscope: the prompt of mysql is not simulated. Pass a statement with -e.', 1);
+      return state;
+    },
+    typed(io, state, line) {
+      if (line === null) return send(io, state, state.lines.splice(0).join('\n'));
+      state.lines.push(line);
+      io.readLine?.('');
+    },
+    answered: (io, { asked }, token, result) => print(io, asked!, token, result),
+  };
+};
 
 export const mysql = sqlClient('mysql');
 
@@ -131,6 +154,7 @@ function ask(io: ClientIo, name: string, values: Readonly<Record<string, string>
     hasPassword: password !== '',
     // `-t` forces a table. `-B` (batch) and `-s` (silent) turn it off.
     batch: values.t === undefined && ((values.B ?? values.s) !== undefined || !io.isTerminal),
+    isForced: values.f !== undefined,
     headless: (values.N ?? values.s) !== undefined,
   };
   if (values.p && name.startsWith('mysql'))
@@ -167,7 +191,7 @@ function print(io: ClientIo, state: MysqlState, _token: string, result: CallResu
   for (const outcome of outcomesOf(io, answer))
     if (!outcome.ok) io.write('stderr', `${mysqlError(outcome)}\n`);
     else if (outcome.columns.length > 0) io.write('stdout', (state.batch ? batchText : tableText)(outcome, state));
-  io.exit(answer.ok ? 0 : 1);
+  io.exit(answer.ok || state.isForced ? 0 : 1);
 }
 
 function connectionError({ host, port }: MysqlState, reason: CallFailure): string {

@@ -42,10 +42,28 @@ export type SqlOutcome =
   | ({ ok: false; severity: 'FATAL' | 'ERROR'; message: string; mysql?: string } & SqlErrorFields);
 
 /** The response of a simulated SQL server: the last statement's outcome, those before it, and `swarmscope:` notes. */
-export type SqlAnswer = SqlOutcome & { earlier?: SqlOutcome[]; notes?: string[] };
+export type SqlAnswer = SqlOutcome & {
+  earlier?: SqlOutcome[];
+  notes?: string[];
+  /** `ON_ERROR_STOP` has ended the script. */
+  isStopped?: boolean;
+};
 
 /** The first line of a script that goes on after an error. */
 export const KEEP_GOING = '\\unset ON_ERROR_STOP\n';
+
+const STOP_ON_ERROR = '\\set ON_ERROR_STOP on\n';
+
+/** Finds either line at the start of a text. */
+export const ON_ERROR_STOP = /^\\(un)?set +ON_ERROR_STOP\b *(.*)/;
+
+const isOn = (value: string): boolean => !/^'?(0|off?|no?|f(alse)?)'?$/i.test(value.trim());
+
+/** Returns nothing if the text does not start with such a line. */
+export function stopsOnError(text: string): boolean | undefined {
+  const match = ON_ERROR_STOP.exec(text);
+  return match ? !match[1] && isOn(match[2]!) : undefined;
+}
 
 export const loginLine = (user: string, password: string, database: string): string =>
   `startup user=${user} database=${database} password=${password}\n`;
@@ -62,8 +80,8 @@ interface PsqlState {
   tuplesOnly: boolean;
   isUnaligned?: boolean;
   isQuiet?: boolean;
-  /** The exit code after an error in a statement. */
-  errorCode?: number;
+  /** The statements come from a file or from standard input, and not from `-c`. */
+  isScript?: boolean;
   /** Present if statements are read line by line. */
   session?: Session;
 }
@@ -76,6 +94,8 @@ interface Session {
   unfinished: string;
   /** True after the end of the input. */
   ended: boolean;
+  /** The line that says what an error does. It follows `login`. */
+  mode: string;
 }
 
 const OPTIONS = {
@@ -121,9 +141,12 @@ export const psql: Client<PsqlState> = {
     if (absent) return exitWithError(io, `psql: error: ${absent.path}: No such file or directory`, 1);
     const query =
       [commands, ...files.map(({ text }) => text)].filter((text) => text !== '').join('\n;') || io.stdin.trim();
-    const stopsOnError = options.values('v').some((text) => /^ON_ERROR_STOP(=(1|on|true))?$/i.test(text));
-    // An error in `-c` exits with 1. A script exits with 3 under `ON_ERROR_STOP`, and otherwise goes on and succeeds.
-    const errorCode = commands !== '' ? 1 : stopsOnError ? 3 : 0;
+    // A name without `=` unsets the variable.
+    const stop = options
+      .values('v')
+      .findLast((text) => /^ON_ERROR_STOP\b/.test(text))
+      ?.split('=')[1];
+    const mode = stop !== undefined && isOn(stop) ? STOP_ON_ERROR : commands === '' ? KEEP_GOING : '';
     if (query === '' && !io.readLine)
       return exitWithError(io, 'psql: no statement. Pass one with -c, or get a prompt with docker exec -it.', 1);
     const state: PsqlState = {
@@ -132,14 +155,14 @@ export const psql: Client<PsqlState> = {
       tuplesOnly: options.has('t'),
       isUnaligned: options.has('A'),
       isQuiet: options.has('q'),
-      errorCode,
+      isScript: commands === '',
     };
     const password = given.password ?? io.env.PGPASSWORD ?? '';
     const login = loginLine(user, password, database);
     if (query === '') {
-      state.session = { login, database, unfinished: '', ended: false };
+      state.session = { login, database, unfinished: '', ended: false, mode };
       io.connect('query', { ...tcpCall(state.host, state.port, textCall(login)), hold: true });
-    } else ask(io, state, `${login}${errorCode === 0 ? KEEP_GOING : ''}${query}`);
+    } else ask(io, state, `${login}${mode}${query}`);
     return state;
   },
   answered: print,
@@ -153,13 +176,18 @@ export const psql: Client<PsqlState> = {
     session.ended = line === null;
     if (line?.trim() === '\\q' || /^(exit|quit);?$/.test(text)) return io.exit(0);
     if (text === '') return nextLine(io, session);
-    // A statement ends with a semicolon outside quotes. A backslash command needs none.
-    const isComplete = session.ended || text.startsWith('\\') || text.replace(/'[^']*('|$)/g, "''").endsWith(';');
+    if (ON_ERROR_STOP.test(text)) session.mode = stopsOnError(text) ? STOP_ON_ERROR : KEEP_GOING;
+    // A statement ends with a semicolon outside quotes and comments. A backslash command needs none.
+    const bare = text.replace(QUOTED, (part) => (part.startsWith('--') ? '' : "''")).trim();
+    const isComplete = session.ended || bare.startsWith('\\') || /(^|;)$/.test(bare);
     session.unfinished = isComplete ? '' : `${text}\n`;
-    if (isComplete) io.send('query', textCall(`${session.login}${text}`));
+    if (isComplete) io.send('query', textCall(`${session.login}${session.mode}${text}`));
     else nextLine(io, session);
   },
 };
+
+/** Strings, quoted names, the bodies of functions and comments, each of which may still be open. */
+const QUOTED = /'[^']*('|$)|"[^"]*("|$)|\$([a-z_]\w*|)\$.*?(\$\3\$|$)|--[^\n]*/gis;
 
 /** Returns `PGUSER`, or else the process's user. An account without a known name is taken to be `postgres`. */
 function defaultUser({ env, user }: ClientIo): string {
@@ -202,7 +230,7 @@ function ask(io: ClientIo, { host, port }: { host: string; port: number }, body:
 }
 
 function print(io: ClientIo, state: PsqlState, _token: string, result: CallResult): void {
-  const { host, port, session, errorCode = 1 } = state;
+  const { host, port, session, isScript } = state;
   if (!result.ok) {
     if (result.reason === 'name not found')
       return void exitWithError(
@@ -232,8 +260,10 @@ function print(io: ClientIo, state: PsqlState, _token: string, result: CallResul
       const entered = /^You are now connected to database "(.*?)"/.exec(outcome.tag)?.[1];
       if (session && entered) session.database = entered;
     }
-  if (session) nextLine(io, session);
-  else io.exit(answer.ok ? 0 : errorCode);
+  // An error in `-c` exits with 1. A script exits with 3 under `ON_ERROR_STOP`, and otherwise goes on and succeeds.
+  if (session && (io.isTyped || !answer.isStopped)) nextLine(io, session);
+  else if (isScript) io.exit(answer.isStopped ? 3 : 0);
+  else io.exit(answer.ok ? 0 : 1);
 }
 
 /** Numbers are aligned to the right. */

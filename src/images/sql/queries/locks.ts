@@ -1,11 +1,12 @@
 /** The locks that a query takes: on its rows with `FOR UPDATE`, and PostgreSQL's advisory locks. */
 import type { SelectStmt } from '@pgsql/types';
 import type { Connection, Row, Type } from '../data.ts';
-import { Blocked } from '../errors.ts';
+import { Blocked, SqlError } from '../errors.ts';
 import type { Session } from '../session.ts';
 import { mirrorOf } from '../store/mirror.ts';
 import { holderOf, holdsRow, lockRow } from '../store/transactions.ts';
 import { all, lacking } from '../syntax/parse.ts';
+import { LOCK_TIMEOUT } from '../timeouts.ts';
 import { BIGINT, BOOL, TEXT } from '../values/types.ts';
 import type { Query, Scope } from './scope.ts';
 import type { Definition } from './signatures.ts';
@@ -19,8 +20,7 @@ export function lockedRows(
 ): Row[] {
   const { session, sources } = scope;
   const policy = all('LockingClause', node.lockingClause)[0]?.waitPolicy;
-  if (!sources[0]?.stored || sources[1] || node.groupClause || node.distinctClause || policy === 'LockWaitError')
-    lacking('this form of FOR UPDATE');
+  if (!sources[0]?.stored || sources[1] || node.groupClause || node.distinctClause) lacking('this form of FOR UPDATE');
   const { table, alias } = sources[0].stored;
   const found = run(session, sql([...fields, { sql: `${alias}.rowid`, type: BIGINT }]));
   const { rows } = mirrorOf(session, table);
@@ -29,6 +29,14 @@ export function lockedRows(
   const taken = found
     .filter((row) => policy !== 'LockWaitSkip' || stored(row).every(isFree))
     .slice(offset, limit < 0 ? undefined : offset + limit);
+  if (policy === 'LockWaitError' && !taken.flatMap(stored).every(isFree))
+    throw new SqlError(
+      '55P03',
+      `could not obtain lock on row in relation "${table.name}"`,
+      session.isMariaDb
+        ? LOCK_TIMEOUT.mysql
+        : '3572 (HY000): Statement aborted because lock(s) could not be acquired immediately and NOWAIT is set.',
+    );
   for (const row of taken.flatMap(stored)) lockRow(session, table, row);
   return taken;
 }
@@ -49,7 +57,7 @@ const holds = ({ locks, transaction }: Connection, key: string): boolean =>
 const acquire = (until: 'unlock' | 'commit', waits: boolean): Definition =>
   advisory(waits ? TEXT : BOOL, ({ connection, connections }, key) => {
     const holder = [...connections.values()].find((other) => other.id !== connection.id && holds(other, key));
-    if (holder && waits) throw new Blocked(holder.id);
+    if (holder && waits) throw new Blocked(holder.id, 'advisory');
     if (!holder) ((until === 'commit' ? connection.transaction! : connection).locks ??= []).push(key);
     return waits ? '' : Number(!holder);
   });

@@ -186,8 +186,8 @@ export function unified(
   if (type.kind === 'unknown' || type.kind === 'text' || (type.kind === 'enum' && isMysql(session))) type = TEXT;
   else if (type.kind === 'numeric') type = NUMERIC;
   else if (type.kind === 'int' && isMysql(session)) type = BIGINT;
-  // An integer is a float already, and without a call SQLite can use its index.
-  const isReady = (term: Term): boolean => type.kind === 'float' && term.type.kind === 'int';
+  // An integer is a float or a wider integer already, and without a call SQLite can use its index.
+  const isReady = (term: Term): boolean => (type.kind === 'float' || type === BIGINT) && term.type.kind === 'int';
   return terms.map((term) => {
     const result = isReady(term) ? { ...term, type } : converted(session, term, { type });
     if (!result) throw refuse(term.type, type);

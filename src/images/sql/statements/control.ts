@@ -3,18 +3,45 @@ import type { TransactionStmt } from '@pgsql/types';
 import type { SqlResult } from '../../../lib/clients/psql.ts';
 import { SqlError } from '../errors.ts';
 import { done, isMysql, type Session } from '../session.ts';
-import { begin, commit, copyOf } from '../store/transactions.ts';
-import { lacking } from '../syntax/parse.ts';
+import { ISOLATION, settingOf } from '../settings.ts';
+import { begin, commit, copyOf, rollBack } from '../store/transactions.ts';
+import { all, as, lacking } from '../syntax/parse.ts';
+import { isRepeatable } from './set.ts';
+
+/** Returns whether the transaction is REPEATABLE READ. From then on, no setting changes that. */
+export function settleIsolation(session: Session): boolean {
+  const { connection } = session;
+  const transaction = begin(session, 'statement');
+  transaction.isRepeatable ??=
+    connection.isNextRepeatable ?? isRepeatable(session, settingOf(session, ISOLATION[session.dialect])!);
+  connection.isNextRepeatable = undefined;
+  return transaction.isRepeatable;
+}
+
+/** Returns the isolation level among the modes of `BEGIN`. */
+function levelOf(options: TransactionStmt['options']): string | undefined {
+  const values = all('DefElem', options).map(({ arg }) => as('A_Const', arg)!);
+  if (values.some(({ ival }) => ival?.ival)) lacking('this mode of a transaction');
+  return values.findLast(({ sval }) => sval)?.sval?.sval;
+}
+
+export function start(session: Session, level?: string): void {
+  const wanted = level === undefined ? undefined : isRepeatable(session, level);
+  if (isMysql(session)) commit(session);
+  const transaction = begin(session, 'client');
+  transaction.scope = 'client';
+  if (wanted !== undefined && !transaction.hasQueried) transaction.isRepeatable = wanted;
+  settleIsolation(session);
+}
 
 export function control(
   session: Session,
   { kind, options, savepoint_name: name = '', chain }: TransactionStmt,
 ): SqlResult {
   const transaction = begin(session, 'statement');
-  if (chain || (options && !JSON.stringify(options).includes('read committed'))) lacking('this mode of a transaction');
+  if (chain) lacking('this mode of a transaction');
   if (kind === 'TRANS_STMT_BEGIN' || kind === 'TRANS_STMT_START') {
-    if (isMysql(session)) commit(session);
-    begin(session, 'client').scope = 'client';
+    start(session, levelOf(options));
     return done(kind === 'TRANS_STMT_BEGIN' ? 'BEGIN' : 'START TRANSACTION');
   }
   if (kind === 'TRANS_STMT_COMMIT' && !transaction.isAborted) {
@@ -22,7 +49,7 @@ export function control(
     return done('COMMIT');
   }
   if (kind === 'TRANS_STMT_COMMIT' || kind === 'TRANS_STMT_ROLLBACK') {
-    session.connection.transaction = undefined;
+    rollBack(session);
     return done('ROLLBACK');
   }
   if (name === '') lacking('two-phase commit');

@@ -6,7 +6,7 @@ import { mysqlSyntaxError, SqlError } from '../errors.ts';
 import { conditionOf } from '../queries/expressions.ts';
 import { rootScope } from '../queries/select.ts';
 import { cellOf, constant, settled } from '../queries/terms.ts';
-import { done, isMysql, type Session } from '../session.ts';
+import { done, ignoresForeignKeys, isMysql, type Session } from '../session.ts';
 import {
   databaseOf,
   findTable,
@@ -34,16 +34,16 @@ function alreadyExists(name: string, mysql = `1050 (42S01): Table '${name}' alre
 function newTable(session: Session, relation: Tree.RangeVar): Table | null {
   if (relation.relpersistence === 't') lacking('temporary tables');
   const [name, database] = [relation.relname!, databaseOf(session, relation)];
-  waitFor(session, ({ tables }) =>
+  if (findTable(session, relation)) return null;
+  waitFor(session, 'name', ({ tables }) =>
     [...tables.values()].some((table) => table?.name === name && table.database === database),
   );
-  if (findTable(session, relation)) return null;
   const isTaken = (id: string): boolean =>
     [...session.data.tables, ...allTables(session)].some((table) => table.id === id) ||
     holderOf(session, ({ tables }) => tables.has(id)) !== undefined;
   let id = name.replace(/\W/g, '_');
   while (isTaken(id)) id += '_';
-  return { id, name, database, columns: [], constraints: [], rows: [] };
+  return { id, name, database, columns: [], constraints: [], rows: [], removed: [] };
 }
 
 /** Replaces a table, and checks its rows against the new definition. */
@@ -166,7 +166,7 @@ function referenceOf(
 ): Constraint['references'] {
   const { pktable, pk_attrs, fk_del_action: onDelete = 'a', fk_upd_action: onUpdate = 'a' } = given;
   // A dump may name a table that it creates later. Such a key is not enforced.
-  if (session.connection.ignoresForeignKeys && !findTable(session, pktable!)) return undefined;
+  if (ignoresForeignKeys(session) && !findTable(session, pktable!)) return undefined;
   const parent = pktable!.relname === table.name ? table : tableNamed(session, pktable!);
   const places = placesOf(session, parent, pk_attrs ? namesOf(pk_attrs) : primaryKeyOf(parent));
   const columns = places.map((place) => parent.columns[place]!.name);
@@ -233,8 +233,19 @@ const withConstraints = (session: Session, table: Table, given: readonly Tree.Co
     .toSorted((a, b) => Number(a.contype === 'CONSTR_FOREIGN') - Number(b.contype === 'CONSTR_FOREIGN'))
     .reduce((result, one) => withConstraint(session, result, one), table);
 
+/** PostgreSQL looks for the table before it waits, so `IF NOT EXISTS` does not help. Its catalogue then refuses the name. */
+function lostRace(name: string): SqlError {
+  const constraint = 'pg_type_typname_nsp_index';
+  return new SqlError('23505', `duplicate key value violates unique constraint "${constraint}"`, undefined, {
+    detail: `Key (typname, typnamespace)=(${name}, 2200) already exists.`,
+    table: 'pg_type',
+    constraint,
+  });
+}
+
 export function createTable(session: Session, node: Tree.CreateStmt, { firstSerial = 1 }: Statement): SqlResult {
   const empty = newTable(session, node.relation!);
+  if (!empty && session.script.pause?.isRival) throw lostRace(node.relation!.relname!);
   if (!empty && node.if_not_exists) return done('CREATE TABLE');
   if (!empty) throw alreadyExists(node.relation!.relname!);
   const { tableElts: parts = [] } = node;
@@ -436,7 +447,7 @@ export function rename(
 
 /** The foreign keys that point to these tables from others. */
 const dependants = (session: Session, tables: readonly Table[]): ReturnType<typeof referencesTo> =>
-  session.connection.ignoresForeignKeys
+  ignoresForeignKeys(session)
     ? []
     : tables.flatMap((table) => referencesTo(session, table)).filter(({ table }) => !tables.includes(table));
 

@@ -20,8 +20,8 @@ import { cellOf, constant, run, type Term, volatile } from '../queries/terms.ts'
 import { now } from '../queries/time-functions.ts';
 import { done, isMysql, type Session } from '../session.ts';
 import { isUnique, placeOf, storedTable } from '../store/catalogue.ts';
+import { isSameRow } from '../store/heap.ts';
 import { mirrorOf } from '../store/mirror.ts';
-import { isSameRow } from '../store/row-index.ts';
 import { all, as, itemsOf, lacking, type Statement } from '../syntax/parse.ts';
 import { shown } from '../values/cells.ts';
 import { BIGINT, TEXT } from '../values/types.ts';

@@ -6,7 +6,7 @@ import { conditionOf, termOf } from '../queries/expressions.ts';
 import { inner, rowSource, type Scope } from '../queries/scope.ts';
 import { rootScope } from '../queries/select.ts';
 import { cellOf, converted, type Term } from '../queries/terms.ts';
-import { isMysql, type Session, spend } from '../session.ts';
+import { ignoresForeignKeys, isMysql, type Session, spend } from '../session.ts';
 import { isUnique, placesOf, referencesTo } from '../store/catalogue.ts';
 import { addRow, allTables, removeRow, rowsWith } from '../store/transactions.ts';
 import { lacking } from '../syntax/parse.ts';
@@ -83,7 +83,8 @@ export function checkValues(session: Session, table: Table, row: Row): void {
   }
 }
 
-export function insertRow(session: Session, table: Table, row: Row): void {
+/** `old` is the row that it replaces. */
+export function insertRow(session: Session, table: Table, row: Row, old?: Row): void {
   spend(session, STEPS_PER_ROW);
   checkValues(session, table, row);
   const key = table.constraints.find((one) => isUnique(one) && rivalsOf(session, table, one, row).length > 0);
@@ -100,7 +101,7 @@ export function insertRow(session: Session, table: Table, row: Row): void {
       },
     );
   }
-  addRow(session, table, row);
+  addRow(session, table, row, old);
 }
 
 function foreignKeyText(child: Table, { name, columns, references }: Constraint, parent: Table): string {
@@ -111,7 +112,7 @@ function foreignKeyText(child: Table, { name, columns, references }: Constraint,
 /** Checks that a row's foreign keys point to rows. The real servers do so once the statement has written all of them. */
 export function checkParents(session: Session, table: Table, row: Row): void {
   for (const key of table.constraints) {
-    if (!key.references || session.connection.ignoresForeignKeys) continue;
+    if (!key.references || ignoresForeignKeys(session)) continue;
     const { table: id, columns } = key.references;
     const values = cellsAt(session, table, row, key.columns);
     const parent = allTables(session).find((one) => one.id === id) ?? lacking('a foreign key to a table that is gone');
@@ -139,10 +140,10 @@ export function changeRows(session: Session, table: Table, changes: readonly Cha
   for (const [old, row] of changes) {
     spend(session, STEPS_PER_ROW);
     removeRow(session, table, old);
-    if (row) insertRow(session, table, row);
+    if (row) insertRow(session, table, row, old);
   }
   for (const [, row] of changes) if (row) checkParents(session, table, row);
-  if (session.connection.ignoresForeignKeys) return;
+  if (ignoresForeignKeys(session)) return;
   for (const { table: child, key } of referencesTo(session, table))
     for (const change of changes)
       changeRows(session, child, changesOfChildren(session, table, change, child, key), depth + 1);

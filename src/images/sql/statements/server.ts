@@ -3,13 +3,16 @@
  * Simplified: every account may do everything.
  */
 import type { SqlResult } from '../../../lib/clients/psql.ts';
-import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Dialect } from '../data.ts';
-import { mysqlSyntaxError, NotSimulated, SqlError, unknownDatabase } from '../errors.ts';
+import { mysqlSyntaxError, SqlError, unknownDatabase } from '../errors.ts';
 import { done, isMysql, type Session } from '../session.ts';
 import { databaseOf, tablesIn } from '../store/catalogue.ts';
+import { takeSnapshot } from '../store/snapshots.ts';
 import { allTables, define } from '../store/transactions.ts';
+import { lacking } from '../syntax/parse.ts';
 import { plainOf } from '../syntax/script.ts';
+import { settleIsolation, start } from './control.ts';
+import { assign, selectSettings, set, setIsolation, shownSetting, showVariables } from './set.ts';
 
 type Statement = readonly [RegExp, (session: Session, match: RegExpExecArray) => SqlResult, Dialect?];
 
@@ -56,25 +59,30 @@ const STATEMENTS: readonly Statement[] = [
   [/^DROP (?:USER|ROLE) (IF EXISTS )?'?([\w-]+)'?(?:@'[^']*')?$/i, dropUser],
   [/^(GRANT(?! ALL\b)|REVOKE)\b/i, limitPrivileges],
   [/^(GRANT|FLUSH|COMMENT(?= ON )|ANALYZE|VACUUM)\b/i, tag],
-  // These change nothing here: the functions of the two extensions always exist, and the settings have these values.
+  // The functions of the two extensions always exist.
   [/^(CREATE EXTENSION) (IF NOT EXISTS )?(pgcrypto|uuid-ossp)$/i, tag, 'postgres'],
   [
-    /^(SET) (NAMES '?utf8|(client_encoding|time[ _]?zone|search_path)( ?= ?| TO | )'?(UTF8|UTC|\+00:00|public)'?$)/i,
-    tag,
+    /^SET (?:(GLOBAL|SESSION)(?: CHARACTERISTICS AS)? )?TRANSACTION ISOLATION LEVEL (\w+ ?\w*)$/i,
+    (session, [, scope, level = '']) => setIsolation(session, scope, level),
   ],
-  [/^SET FOREIGN_KEY_CHECKS ?= ?([01])$/i, setForeignKeyChecks, 'mysql'],
-  [/^SHOW (?:GLOBAL )?VARIABLES LIKE '([\w%]+)'$/i, showVariables, 'mysql'],
+  [/^SET (.*)$/is, (session, [, list = '']) => set(session, list)],
+  [/^RESET (?!all$)(\w+)$/, reset, 'postgres'],
+  [/^START TRANSACTION (?:READ WRITE|(WITH CONSISTENT SNAPSHOT))$/i, startTransaction, 'mysql'],
+  [/^(LOCK TABLES) [\w-]+ WRITE$|^UNLOCK TABLES$/i, lockTables, 'mysql'],
+  [/^\\echo\b ?(.*)$/, (_, [, text = '']) => done(text), 'postgres'],
+  [
+    /^SHOW (?:(GLOBAL|SESSION) )?VARIABLES LIKE '([\w%]+)'$/i,
+    (session, [, scope, like = '']) => showVariables(session, scope, like),
+    'mysql',
+  ],
   [
     /^SHOW (?:GLOBAL )?STATUS LIKE 'Uptime'$/i,
     ({ uptime }) => ({ tag: '', columns: ['Variable_name', 'Value'], rows: [['Uptime', uptime]] }),
     'mysql',
   ],
-  [/^SHOW (\w+)$/i, (session, [, name = '']) => setting(session, name, name), 'postgres'],
-  [
-    /^SELECT (@@(?:global\.)?(\w+))(?: AS (\w+))?$/i,
-    (session, [, title = '', name = '', alias]) => setting(session, alias ?? title, name),
-    'mysql',
-  ],
+  [/^SHOW (\w+)$/i, (session, [, name = '']) => show(session, name), 'postgres'],
+  [/^SHOW TRANSACTION ISOLATION LEVEL$/i, (session) => show(session, 'transaction_isolation'), 'postgres'],
+  [/^SELECT (@@.*)$/i, (session, [, list = '']) => selectSettings(session, list), 'mysql'],
 ];
 
 function column(title: string, values: readonly string[]): SqlResult {
@@ -88,9 +96,24 @@ function listTables(session: Session): SqlResult {
   return { tag: '', columns: ['Schema', 'Name', 'Type', 'Owner'], rows };
 }
 
-function setForeignKeyChecks({ connection }: Session, [, value]: RegExpExecArray): SqlResult {
-  connection.ignoresForeignKeys = value === '0';
-  return done('SET');
+const show = (session: Session, name: string): SqlResult => column(name, [shownSetting(session, name)]);
+
+function reset(session: Session, [, name = '']: RegExpExecArray): SqlResult {
+  assign(session, '', name, null);
+  return done('RESET');
+}
+
+function startTransaction(session: Session, [, withSnapshot]: RegExpExecArray): SqlResult {
+  start(session);
+  if (withSnapshot && settleIsolation(session)) takeSnapshot(session);
+  return done('START TRANSACTION');
+}
+
+/** A dump locks each table while it fills it. */
+function lockTables({ script: { notes, values } }: Session, [, locks]: RegExpExecArray): SqlResult {
+  if (locks && values) lacking();
+  if (locks) notes.push('swarmscope: LOCK TABLES keeps nobody out here.');
+  return done('');
 }
 
 function use(session: Session, [, name = '']: RegExpExecArray): SqlResult {
@@ -143,18 +166,4 @@ function dropUser({ data }: Session, [, lenient, name = '']: RegExpExecArray): S
 function unknownUser(verb: string, name: string): SqlError {
   const mysql = `1396 (HY000): Operation ${verb} USER failed for '${name}'@'%'`;
   return new SqlError('42704', `role "${name}" does not exist`, mysql, { missing: name });
-}
-
-/** Only the settings that a flag has given are known. */
-function showVariables({ settings }: Session, [, like = '']: RegExpExecArray): SqlResult {
-  const pattern = new RegExp(`^${like.replace(/%+/g, '.*')}$`, 'i');
-  const rows = Object.entries(settings).filter(([name]) => pattern.test(name));
-  if (rows.length === 0) throw new NotSimulated();
-  return { tag: '', columns: ['Variable_name', 'Value'], rows };
-}
-
-function setting({ settings }: Session, title: string, name: string): SqlResult {
-  const value = ownValue(settings, name.toLowerCase());
-  if (value === undefined) throw new NotSimulated();
-  return column(title, [value]);
 }

@@ -6,23 +6,20 @@ import type { Node, SelectStmt } from '@pgsql/types';
 import type { Cell, Column, Row, Table } from '../data.ts';
 import { isMysql, type Session, spend } from '../session.ts';
 import { findTable, primaryKeyOf } from '../store/catalogue.ts';
-import { rowsOf } from '../store/transactions.ts';
+import { countOf, indexOf, rowsIn } from '../store/heap.ts';
+import { visibleIn } from '../store/transactions.ts';
 import { all, as, namesOf } from '../syntax/parse.ts';
 import { BIGINT } from '../values/types.ts';
 import { stepsFor } from '../wasm/sqlite.ts';
 
 const CLAUSES = new Set(['targetList', 'fromClause', 'groupClause', 'limitCount', 'limitOffset', 'limitOption', 'op']);
 
-/** By list of rows, and then by column. A list can only have grown since it was counted. */
-const tallies = new WeakMap<readonly Row[], { covered: number; counts: Map<Cell, number> }[]>();
-
-function countsBy(rows: readonly Row[], place: number): Map<Cell, number> {
-  const tally = ((tallies.get(rows) ?? tallies.set(rows, []).get(rows)!)[place] ??= { covered: 0, counts: new Map() });
-  for (; tally.covered < rows.length; tally.covered++) {
-    const cell = rows[tally.covered]![place]!;
-    tally.counts.set(cell, (tally.counts.get(cell) ?? 0) + 1);
-  }
-  return tally.counts;
+/** Returns each value of a column with the number of its rows, in the order of their first rows. */
+function countsBy(table: Table, place: number): (readonly [Cell, number])[] {
+  const first = (ids: ReadonlySet<number>): number => ids.values().next().value!;
+  return [...indexOf(table, { places: [place], ignoresCase: false })]
+    .sort(([, a], [, b]) => first(a) - first(b))
+    .map(([cell, ids]) => [cell, ids.size]);
 }
 
 /** Returns the position of a column that is named plainly, or -1. */
@@ -39,7 +36,7 @@ function countsAllRows(table: Table, node: Node | undefined): boolean {
 }
 
 /** Returns a limit's number, or NaN for anything else. */
-function countOf(node: Node | undefined, otherwise: number): number {
+function limitOf(node: Node | undefined, otherwise: number): number {
   const given = as('A_Const', node)?.ival;
   return node ? (given ? (given.ival ?? 0) : Number.NaN) : otherwise;
 }
@@ -61,7 +58,7 @@ export function shortcut(
   )
     return null;
   const table = findTable(session, name);
-  const [limit, offset] = [countOf(node.limitCount, Number.POSITIVE_INFINITY), countOf(node.limitOffset, 0)];
+  const [limit, offset] = [limitOf(node.limitCount, Number.POSITIVE_INFINITY), limitOf(node.limitOffset, 0)];
   if (!table || table.query || !(limit >= 0 && offset >= 0)) return null;
   const targets = all('ResTarget', node.targetList).map((target) => ({ ...target, place: placeIn(table, target.val) }));
   const group = placeIn(table, groupClause[0]);
@@ -73,13 +70,17 @@ export function shortcut(
       targets.every(({ place, val }) => (place < 0 ? countsAllRows(table, val) : place === group))
     : !isMysql(session) || primaryKeyOf(table).length === 0;
   if (!isSimple) return null;
-  const stored = rowsOf(session, table);
-  const groups = !isCounting ? [] : group < 0 ? [[null, stored.length] as const] : [...countsBy(stored, group)];
+  const view = visibleIn(session, table);
+  // The counts are those of the latest committed rows.
+  if (isCounting && (session.readsSnapshot || view.ownRows.length + view.ownRemoved.length > 0)) return null;
+  const groups = !isCounting ? [] : group < 0 ? [[null, countOf(table)] as const] : countsBy(table, group);
   const rows = isCounting
     ? groups
         .slice(offset, offset + limit)
         .map(([cell, count]) => targets.map(({ place }) => (place < 0 ? count : cell)))
-    : stored.slice(offset, offset + limit).map((row) => targets.map(({ place }) => row[place]!));
+    : rowsIn(view, offset + limit)
+        .slice(offset, offset + limit)
+        .map((row) => targets.map(({ place }) => row[place]!));
   for (const row of rows) spend(session, stepsFor(row));
   const fields = targets.map(({ name: alias, place }, i) => {
     const column = table.columns[place] ?? { name: titles[i] ?? 'count', type: BIGINT };

@@ -6,17 +6,15 @@ import type { Row, Table } from '../data.ts';
 import { isMysql, type Session } from '../session.ts';
 import { sqlite } from '../wasm/sqlite.ts';
 import { placesOf } from './catalogue.ts';
-import { isSameRow } from './row-index.ts';
-import { rowsOf } from './transactions.ts';
+import { idsBetween, isSameRow, rowIn, type View, viewOf } from './heap.ts';
+import { visibleIn } from './transactions.ts';
 
 export interface Mirror {
-  /** The table in SQLite. Its columns are `c0`, `c1` and so on, and its `rowid` rises in the order of the rows. */
+  /** The table in SQLite. Its columns are `c0`, `c1` and so on, and its `rowid` is the row's id. */
   readonly name: string;
-  /** By `rowid`, in order. */
+  /** By id. */
   readonly rows: Map<number, Row>;
-  lastId: number;
-  /** The list that was copied last. It can only have grown since. */
-  source: readonly Row[];
+  view: View;
 }
 
 const MAX_MIRRORS = 64;
@@ -41,30 +39,28 @@ export function mirrorOf(session: Session, table: Table): Mirror {
   const key = `${session.server} ${table.id} ${columns} ${indexes.join(' ')}`;
   let mirror = mirrors.get(key);
   if (!mirror) {
-    mirror = { name: `t${created++}`, rows: new Map(), lastId: 0, source: [] };
+    mirror = { name: `t${created++}`, rows: new Map(), view: viewOf() };
     sqlite(`CREATE TABLE ${mirror.name} (${columns})`);
     for (const [i, index] of indexes.entries()) sqlite(`CREATE INDEX ${mirror.name}_${i} ON ${mirror.name} (${index})`);
   }
   // A copy that could not be brought up to date is not used again.
   mirrors.delete(key);
-  update(mirror, rowsOf(session, table), columns.length);
+  update(mirror, visibleIn(session, table), columns.length);
   mirrors.set(key, mirror);
   return mirror;
 }
 
-function update(mirror: Mirror, rows: readonly Row[], width: number): void {
-  const gone: Row[] = [];
-  let kept = mirror.source === rows ? mirror.rows.size : 0;
-  if (mirror.source !== rows)
-    for (const [id, row] of mirror.rows) {
-      if (kept < rows.length && isSameRow(row, rows[kept]!)) mirror.rows.set(id, rows[kept++]!);
-      else if (mirror.rows.delete(id)) gone.push([id]);
-    }
-  mirror.source = rows;
-  const added = rows.slice(kept).map((row) => {
-    mirror.rows.set(++mirror.lastId, row);
-    return [mirror.lastId, ...row];
-  });
+function update(mirror: Mirror, view: View, width: number): void {
+  const [gone, added]: [Row[], Row[]] = [[], []];
+  for (const id of idsBetween(mirror.view, view)) {
+    const [old, row] = [mirror.rows.get(id), rowIn(view, id)];
+    if (row) mirror.rows.set(id, row);
+    else mirror.rows.delete(id);
+    if (old && row && isSameRow(old, row)) continue;
+    if (old) gone.push([id]);
+    if (row) added.push([id, ...row]);
+  }
+  mirror.view = view;
   if (gone.length > 0) sqlite(`DELETE FROM ${mirror.name} WHERE rowid = ?`, gone);
   const columns = Array.from({ length: width }, (_, i) => `c${i}`);
   if (added.length > 0)

@@ -1,15 +1,35 @@
 /**
  * What a connection sees and changes. Every statement runs in a transaction, whose changes stay private until it commits.
  * A statement that needs a row which another transaction has changed waits for that one.
- * Simplified: the isolation level is always READ COMMITTED.
+ * Simplified: MySQL locks only rows, and not the gaps between them.
  */
-import { type Cell, type Changes, type Draft, PAGE_ROWS, type Row, type Table, type Transaction } from '../data.ts';
+import {
+  type Cell,
+  type Changes,
+  type Draft,
+  PAGE_ROWS,
+  type Row,
+  type Snapshot,
+  type Table,
+  type Transaction,
+} from '../data.ts';
 import { Blocked, NotSimulated } from '../errors.ts';
-import { isMysql, type Session, spend } from '../session.ts';
-import { folded, hasRow, rowsLike } from './row-index.ts';
+import { isMysql, type Session } from '../session.ts';
+import {
+  countOf,
+  entryOf,
+  FIRST_OWN,
+  indexOf,
+  isIn,
+  positionIn,
+  rowsIn,
+  type View,
+  versionOf,
+  viewOf,
+} from './heap.ts';
+import { checkUnchanged, hideEarlierVersions, noteOrigin, takeSnapshot } from './snapshots.ts';
 
 const MAX_ROWS = 500_000;
-const STEPS_PER_MOVED_ROW = 10;
 
 export function begin({ connection, now }: Session, scope: Transaction['scope']): Transaction {
   return (connection.transaction ??= {
@@ -17,53 +37,62 @@ export function begin({ connection, now }: Session, scope: Transaction['scope'])
     startedAt: now,
     scope,
     savepoints: [],
+    settingsBefore: connection.settings,
   });
 }
 
 const changesOf = (session: Session): Changes => begin(session, 'statement').changes;
 
 export function copyOf({ tables, drafts }: Changes): Changes {
-  const copied = ({ added, removed, locked }: Draft): Draft => ({
-    added: [...added],
+  const copied = ({ rows, replaced, removed, locked }: Draft): Draft => ({
+    rows: [...rows],
+    replaced: [...replaced],
     removed: [...removed],
     locked: [...locked],
   });
   return { tables: new Map(tables), drafts: new Map([...drafts].map(([id, draft]) => [id, copied(draft)])) };
 }
 
-export function commit(session: Session): void {
-  const { data, connection } = session;
-  const { tables, drafts } = changesOf(session);
-  data.tables = allTables(session);
-  for (const [id, { added, removed }] of drafts) {
-    const table = data.tables.find((one) => one.id === id);
-    if (!table || added.length + removed.length === 0) continue;
-    if (removed.length > 0) {
-      const kept = without(table.rows, removed);
-      const firstChanged = table.rows.findIndex((row, i) => row !== kept[i]);
-      table.paged = Math.min(table.paged ?? 0, firstChanged - (firstChanged % PAGE_ROWS));
-      table.rows = kept;
-      session.steps += STEPS_PER_MOVED_ROW * kept.length;
-    }
-    for (const row of added) table.rows.push(row);
-    session.hasWritten = true;
-  }
-  if (tables.size > 0) session.hasWritten = true;
+export function rollBack(session: Session): void {
+  const { connection } = session;
+  if (!isMysql(session)) connection.settings = begin(session, 'statement').settingsBefore;
   connection.transaction = undefined;
 }
 
-/** Of rows with equal values, it drops as many as `removed` has. */
-function without(rows: readonly Row[], removed: readonly Row[]): Row[] {
-  const counts = new Map<string, number>();
-  for (const text of removed.map((row) => JSON.stringify(row))) counts.set(text, (counts.get(text) ?? 0) + 1);
-  const firstCells = new Set(removed.map((row) => row[0]));
-  return rows.filter((row) => {
-    if (!firstCells.has(row[0])) return true;
-    const text = JSON.stringify(row);
-    const count = counts.get(text) ?? 0;
-    counts.set(text, count - 1);
-    return count <= 0;
-  });
+export function commit(session: Session): void {
+  const { data, connection, connections } = session;
+  const { tables, drafts } = changesOf(session);
+  data.tables = allTables(session);
+  connection.transaction = undefined;
+  if (tables.size + drafts.size === 0) return;
+  const others = [...connections.values()].flatMap(({ transaction }) => transaction ?? []);
+  const snapshots = others.flatMap(({ snapshot }) => snapshot ?? []);
+  for (const table of data.tables) {
+    const draft = drafts.get(table.id);
+    if (draft && draft.rows.length + draft.removed.length > 0) {
+      apply(table, draft, snapshots);
+      if (snapshots.length === 0 && !others.some(({ changes }) => changes.drafts.has(table.id))) vacuum(table);
+      session.hasWritten = true;
+    }
+    // A definition writes the table anew, so no earlier state of it is left.
+    if (tables.has(table.id)) for (const snapshot of snapshots) snapshot.set(table.id, versionOf(table));
+  }
+  if (tables.size > 0) session.hasWritten = true;
+}
+
+function apply(table: Table, { rows, replaced, removed }: Draft, snapshots: readonly Snapshot[]): void {
+  for (const id of removed) if (id < FIRST_OWN && !isIn(table.removed, id)) table.removed.push(id);
+  for (const [i, row] of rows.entries()) {
+    if (isIn(removed, FIRST_OWN + i)) continue;
+    for (const snapshot of snapshots) noteOrigin(snapshot, table, table.rows.length, replaced[i]!);
+    table.rows.push(row);
+  }
+}
+
+/** Drops the removed rows once they are the majority. That changes the ids, so no transaction may hold any. */
+function vacuum(table: Table): void {
+  if (table.removed.length <= Math.max(countOf(table), table.rows.length < PAGE_ROWS ? 8 : 0)) return;
+  Object.assign(table, { rows: rowsIn(viewOf(table)), removed: [], paged: 0, erased: 0 });
 }
 
 /** The tables and views of all databases. */
@@ -76,11 +105,16 @@ export function allTables(session: Session): Table[] {
   ];
 }
 
-export function rowsOf(session: Session, table: Table): readonly Row[] {
-  const draft = changesOf(session).drafts.get(table.id);
-  if (draft) spend(session, table.rows.length + draft.added.length);
-  return draft ? [...without(table.rows, draft.removed), ...draft.added] : table.rows;
+/** Returns the rows that the current statement reads. */
+export function visibleIn(session: Session, table: Table): View {
+  const { drafts, tables } = changesOf(session);
+  if (!session.readsSnapshot || tables.has(table.id)) return viewOf(table, undefined, drafts.get(table.id));
+  // The draft keeps others from altering the table.
+  const draft = draftOf(session, table);
+  return viewOf(table, takeSnapshot(session).get(table.id), draft);
 }
+
+export const rowsOf = (session: Session, table: Table): readonly Row[] => rowsIn(visibleIn(session, table));
 
 /** Returns another connection whose changes pass the test. */
 export function holderOf(
@@ -91,68 +125,82 @@ export function holderOf(
     if (id !== connection.id && transaction && holds(transaction.changes)) return id;
 }
 
-export function waitFor(session: Session, holds: (changes: Changes) => boolean): void {
+export function waitFor(session: Session, lock: Blocked['lock'], holds: (changes: Changes) => boolean): void {
   const holder = holderOf(session, holds);
-  if (holder !== undefined) throw new Blocked(holder);
+  if (holder !== undefined) throw new Blocked(holder, lock);
 }
 
 function draftOf(session: Session, { id }: Table): Draft {
   const { drafts } = changesOf(session);
   if (!drafts.has(id)) {
-    waitFor(session, ({ tables }) => tables.has(id));
-    drafts.set(id, { added: [], removed: [], locked: [] });
+    waitFor(session, 'table', ({ tables }) => tables.has(id));
+    drafts.set(id, { rows: [], replaced: [], removed: [], locked: [] });
   }
   return drafts.get(id)!;
 }
 
-export const holdsRow =
-  ({ id }: Table, row: Row) =>
-  ({ drafts }: Changes): boolean => {
-    const draft = drafts.get(id);
-    return draft !== undefined && (hasRow(draft.removed, row) || hasRow(draft.locked, row));
-  };
-
-export function lockRow(session: Session, table: Table, row: Row): void {
-  waitFor(session, holdsRow(table, row));
-  draftOf(session, table).locked.push(row);
+function idOf(table: Table, { rows }: Draft, row: Row): number {
+  return isIn(rows, row) ? FIRST_OWN + positionIn(rows, row) : positionIn(table.rows, row);
 }
 
-export function addRow(session: Session, table: Table, row: Row): void {
-  if (table.rows.length + draftOf(session, table).added.push(row) > MAX_ROWS)
-    throw new NotSimulated(`a table of more than ${MAX_ROWS} rows`);
+export const holdsRow =
+  (table: Table, row: Row) =>
+  ({ drafts }: Changes): boolean => {
+    const draft = drafts.get(table.id);
+    return draft !== undefined && [draft.removed, draft.locked].some((ids) => isIn(ids, positionIn(table.rows, row)));
+  };
+
+/** Waits until a row is free, and returns its id. */
+function claim(session: Session, table: Table, row: Row): number {
+  const id = idOf(table, draftOf(session, table), row);
+  if (id >= FIRST_OWN) return id;
+  // A row that has been replaced since the snapshot is nobody's any more.
+  if (!isIn(table.removed, id)) waitFor(session, 'row', holdsRow(table, row));
+  checkUnchanged(session, table, id);
+  return id;
+}
+
+export function lockRow(session: Session, table: Table, row: Row): void {
+  draftOf(session, table).locked.push(claim(session, table, row));
+}
+
+/** `old` is the row that it replaces. */
+export function addRow(session: Session, table: Table, row: Row, old?: Row): void {
+  const draft = draftOf(session, table);
+  const oldId = old ? idOf(table, draft, old) : -1;
+  draft.replaced.push(draft.replaced[oldId - FIRST_OWN] ?? oldId);
+  if (countOf(table) + draft.rows.push(row) > MAX_ROWS) throw new NotSimulated(`a table of more than ${MAX_ROWS} rows`);
+  hideEarlierVersions(session, table, draft, row);
 }
 
 export function removeRow(session: Session, table: Table, row: Row): void {
   const draft = draftOf(session, table);
-  if (rowsLike(draft.added, 0, row[0] ?? null).includes(row)) {
-    session.steps += draft.added.length;
-    draft.added = draft.added.filter((other) => other !== row);
-    return;
-  }
-  waitFor(session, holdsRow(table, row));
-  draft.removed.push(row);
+  const id = claim(session, table, row);
+  draft.removed.push(id);
+  hideEarlierVersions(session, table, draft, row, id);
 }
 
-/** Returns the rows with these values in these columns. It waits for a transaction that adds or removes such a row. */
+/**
+ * Returns the latest rows with these values in these columns, whatever the snapshot. It waits for a transaction that
+ * adds or removes such a row.
+ */
 export function rowsWith(session: Session, table: Table, places: readonly number[], values: readonly Cell[]): Row[] {
   if (values.includes(null)) return [];
-  const key = isMysql(session) ? folded : (cell: Cell): Cell => cell;
-  const among = (rows: readonly Row[] = []): Row[] =>
-    rowsLike(rows, places[0]!, values[0]!).filter((row) =>
-      places.every((place, i) => key(row[place]!) === key(values[i]!)),
-    );
-  waitFor(
-    session,
-    ({ drafts }) => among(drafts.get(table.id)?.added).length !== among(drafts.get(table.id)?.removed).length,
-  );
-  const draft = changesOf(session).drafts.get(table.id);
-  return [...among(table.rows).filter((row) => !draft || !hasRow(draft.removed, row)), ...among(draft?.added)];
+  const key = { places, ignoresCase: isMysql(session) };
+  const entry = entryOf(values, key);
+  const committed = [...(indexOf(table, key).get(entry) ?? [])];
+  const seenBy = (draft: Draft | undefined): Row[] => [
+    ...committed.filter((id) => !draft || !isIn(draft.removed, id)).map((id) => table.rows[id]!),
+    ...[...((draft && indexOf(draft, key, FIRST_OWN).get(entry)) ?? [])].map((id) => draft!.rows[id - FIRST_OWN]!),
+  ];
+  waitFor(session, 'row', ({ drafts }) => seenBy(drafts.get(table.id)).length !== committed.length);
+  return seenBy(changesOf(session).drafts.get(table.id));
 }
 
 /** Creates, alters or drops a table. `table` has all the rows that the connection is to see. */
 export function define(session: Session, id: string, table: Table | null): void {
-  waitFor(session, ({ tables, drafts }) => tables.has(id) || drafts.has(id));
+  waitFor(session, 'table', ({ tables, drafts }) => tables.has(id) || drafts.has(id));
   const { tables, drafts } = changesOf(session);
   drafts.delete(id);
-  tables.set(id, table && { ...table, paged: 0 });
+  tables.set(id, table && { ...table, removed: [], paged: 0, erased: 0 });
 }

@@ -62,6 +62,7 @@ const RULES = [
   rule('^(COMMIT|ROLLBACK|TRUNCATE|SAVEPOINT|RELEASE)\\b( WORK\\b)?', '§$1'),
   rule('(?<=^§ROLLBACK TO |^§RELEASE )SAVEPOINT ', ''),
   rule('\\bLIMIT (\\d+) ?, ?(\\d+)', 'LIMIT $2 OFFSET $1'),
+  rule('\\bFOR UPDATE NOWAIT$', 'FOR UPDATE §NOWAIT'),
   rule('\\bFOR UPDATE SKIP LOCKED$', 'FOR UPDATE §SKIP §LOCKED'),
   rule(`\\bINTERVAL (${NESTED}{1,80}?) (SECOND|MINUTE|HOUR|DAY|WEEK|MONTH|YEAR)\\b`, 'interval_of($1, §$2§)'),
   rule('\\b(TIMESTAMPDIFF) ?\\( ?(\\w+)', '$1(§$2§'),
