@@ -31,10 +31,14 @@ export interface Native {
   promiseResult(promise: Promise<unknown>): unknown;
 }
 
+export type ClientScripts = Readonly<Record<string, () => string>>;
+
 /** The guest's scripts. `boot` runs first, and asks for the others as it needs them. */
 export interface GuestBundle {
   boot: string;
   library: Readonly<Record<string, string>>;
+  /** Further scripts, which may have to be downloaded first. */
+  clients?: ClientScripts;
 }
 
 /** The password and the salt are in hexadecimal. */

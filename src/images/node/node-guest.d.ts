@@ -3,3 +3,8 @@ declare module '#node-guest' {
   const guest: import('./bridge.ts').GuestBundle;
   export default guest;
 }
+
+declare module '#node-clients' {
+  const clients: import('./bridge.ts').ClientScripts;
+  export default clients;
+}

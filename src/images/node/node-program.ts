@@ -14,7 +14,7 @@ import type { GuestEvent, Message } from './bridge.ts';
 import type { Plan } from './command-line.ts';
 import { answered, carryOut, closeAll, forgetClient, isOverloaded } from './connections.ts';
 import type { Outcome } from './machine/machine.ts';
-import { nodeRuntime } from './node-runtime.on-demand.ts';
+import { machines } from './machines.ts';
 import { planOf, whyStandIn } from './plan.ts';
 import { type Effect, type NodeState, newRun, type Run } from './process-state.ts';
 import { startEvent } from './start-event.ts';
@@ -156,7 +156,7 @@ function nextStep(context: ProgramContext, state: NodeState): void {
   const modules = [...context.config.env, ...step.env].some((entry) => /^(DEBUG|NODE_DEBUG|USER)=/.test(entry))
     ? {}
     : step.modules;
-  state.run = newRun(`${state.steps.length}/`, nodeRuntime().machines().newMemory(modules));
+  state.run = newRun(`${state.steps.length}/`, machines().newMemory(modules));
   deliver(context, state, startEvent(context, step, isFirstProcess(context, state) ? 1 : CHILD_PID));
 }
 
@@ -183,7 +183,7 @@ export function deliver(context: ProgramContext, state: NodeState, event: GuestE
   const { run } = state;
   if (!run?.memory) return;
   if (run.waiting) return void run.waiting.events.push(event);
-  const pool = nodeRuntime().machines();
+  const pool = machines();
   const machine = pool.machineFor(run.memory);
   const turn = new Turn(context, run, machine);
   const outcome = machine.deliver(event, turn.host());
@@ -261,7 +261,7 @@ function exitCodeOf(context: ProgramContext, run: Run, outcome: Outcome): number
 }
 
 function release(run: Run): void {
-  if (run.memory) nodeRuntime().machines().discard(run.memory);
+  if (run.memory) machines().discard(run.memory);
   run.memory = null;
 }
 

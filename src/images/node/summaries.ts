@@ -1,8 +1,9 @@
 /** Says in a line what a socket has sent, for the picture and the captions. */
 import { type Bytes, textOf } from '../../lib/bytes.ts';
+import { redisSummary } from '../redis/resp.ts';
 
 /** Each returns null for bytes of another protocol. None shows a password. */
-const PROTOCOLS: readonly ((bytes: Bytes) => string | null)[] = [];
+const PROTOCOLS: readonly ((bytes: Bytes) => string | null)[] = [redisSummary];
 
 const MOST_BYTES = 1000;
 const BINARY = /[^\t\n\r -~\x80-\xff]/;

@@ -2,7 +2,7 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { derived } from '../servers/derived-context.ts';
 import type { NodeCommand } from './command-line.ts';
-import { nodeRuntime } from './node-runtime.on-demand.ts';
+import { machines } from './machines.ts';
 import { newRun } from './process-state.ts';
 import { startEvent } from './start-event.ts';
 import { Turn } from './turn.ts';
@@ -13,7 +13,7 @@ export function hasSyntaxError(context: ProgramContext, command: NodeCommand): b
   let output = '';
   const ignore = (): void => undefined;
   const silent = derived(context, { write: (_, text) => void (output += text), log: ignore, schedule: ignore });
-  const pool = nodeRuntime().machines();
+  const pool = machines();
   const memory = pool.newMemory();
   const machine = pool.machineFor(memory);
   const event = startEvent(context, { ...command, options: ['--check'] }, 1);

@@ -8,14 +8,13 @@ import {
   floatSum,
   integerOf,
   NotSimulated,
-  OK,
   optionOf,
   pairsOf,
-  type Reply,
   remove,
   syntaxError,
   wrongType,
 } from './keyspace.ts';
+import { OK, type Reply } from './resp.ts';
 
 type Entries = Map<string, string>;
 
@@ -54,6 +53,14 @@ function members(call: Call, key: string): string[] {
   return names.every((name) => /^-?\d+$/.test(name)) ? names.sort((a, b) => Number(a) - Number(b)) : names;
 }
 
+const asSet = (items: string[]): Reply => ({ kind: 'set', items });
+const asDouble = (text: string | undefined): Reply => (text === undefined ? null : { kind: 'double', text });
+
+const withScores = (entries: readonly (readonly [string, string])[]): Reply => ({
+  kind: 'pairs',
+  items: entries.map(([name, score]) => [name, asDouble(score)]),
+});
+
 function pick(call: Call, key: string, count?: string): Reply {
   if (count?.startsWith('-')) throw new NotSimulated('with a negative count');
   const names = call.context
@@ -61,7 +68,7 @@ function pick(call: Call, key: string, count?: string): Reply {
     .shuffle(members(call, key))
     .slice(0, integerOf(count ?? '1'));
   if (call.name === 'SPOP') drop(call, key, ...names);
-  return count === undefined ? (names[0] ?? null) : names;
+  return count === undefined ? (names[0] ?? null) : call.name === 'SPOP' ? asSet(names) : names;
 }
 
 const scoreText = (score: number): string => String(score).replace('Infinity', 'inf');
@@ -83,7 +90,7 @@ function inScores<Entry extends readonly string[]>(entries: readonly Entry[], le
   });
 }
 
-function range(call: Call, key: string, from: string, to: string, ...options: string[]): string[] {
+function range(call: Call, key: string, from: string, to: string, ...options: string[]): Reply {
   const words = options.map((word) => word.toUpperCase());
   if (words.includes('BYLEX')) throw new NotSimulated('BYLEX');
   if (words.some((word) => !/^(REV|BYSCORE|WITHSCORES|LIMIT|-?\d+)$/.test(word))) syntaxError();
@@ -93,9 +100,8 @@ function range(call: Call, key: string, from: string, to: string, ...options: st
   const found = !isByScore ? between(all, from, to) : isReversed ? inScores(all, to, from) : inScores(all, from, to);
   const offset = integerOf(optionOf(words, 'LIMIT') ?? '0');
   const count = words.includes('LIMIT') ? integerOf(words[words.indexOf('LIMIT') + 2] ?? syntaxError()) : -1;
-  return found
-    .slice(offset, count < 0 ? undefined : offset + count)
-    .flatMap((entry) => (words.includes('WITHSCORES') ? entry : entry[0]));
+  const page = found.slice(offset, count < 0 ? undefined : offset + count);
+  return words.includes('WITHSCORES') ? withScores(page) : page.map(([name]) => name);
 }
 
 function addScores(call: Call, key: string, ...words: string[]): number {
@@ -122,7 +128,8 @@ const dropAll = (call: Call, key: string, entries: readonly (readonly string[])[
 export const COLLECTION_COMMANDS: Commands = {
   'HLEN SCARD ZCARD': [1, 'reads', (call, key) => read(call, key).size],
   'HEXISTS SISMEMBER': [2, 'reads', (call, key, name) => Number(read(call, key).has(name))],
-  'HGET ZSCORE': [2, 'reads', (call, key, name) => read(call, key).get(name) ?? null],
+  HGET: [2, 'reads', (call, key, name) => read(call, key).get(name) ?? null],
+  ZSCORE: [2, 'reads', (call, key, name) => asDouble(read(call, key).get(name))],
   'HDEL SREM ZREM': [-2, 'writes', drop],
 
   HSET: [-3, 'writes', (call, key, ...words) => add(call, key, pairsOf(call.name, words))],
@@ -136,7 +143,7 @@ export const COLLECTION_COMMANDS: Commands = {
   ],
   HSETNX: [3, 'writes', (call, key, name, value) => (read(call, key).has(name) ? 0 : add(call, key, [[name, value]]))],
   HMGET: [-2, 'reads', (call, key, ...names) => names.map((name) => read(call, key).get(name) ?? null)],
-  HGETALL: [1, 'reads', (call, key) => [...read(call, key)].flat()],
+  HGETALL: [1, 'reads', (call, key) => ({ kind: 'map', items: [...read(call, key)] })],
   HKEYS: [1, 'reads', (call, key) => [...read(call, key).keys()]],
   HVALS: [1, 'reads', (call, key) => [...read(call, key).values()]],
   HINCRBY: [
@@ -159,16 +166,18 @@ export const COLLECTION_COMMANDS: Commands = {
         names.map((name) => [name, '']),
       ),
   ],
-  SMEMBERS: [1, 'reads', members],
+  SMEMBERS: [1, 'reads', (call, key) => asSet(members(call, key))],
   SMISMEMBER: [-2, 'reads', (call, key, ...names) => names.map((name) => Number(read(call, key).has(name)))],
   'SPOP SRANDMEMBER': [-1, 'writes', pick],
-  SUNION: [-1, 'reads', (call, ...keys) => [...new Set(keys.flatMap((key) => members(call, key)))]],
+  SUNION: [-1, 'reads', (call, ...keys) => asSet([...new Set(keys.flatMap((key) => members(call, key)))])],
   'SINTER SDIFF': [
     -1,
     'reads',
     (call, key, ...others) =>
-      members(call, key).filter((name) =>
-        others.every((other) => read(call, other).has(name) === (call.name === 'SINTER')),
+      asSet(
+        members(call, key).filter((name) =>
+          others.every((other) => read(call, other).has(name) === (call.name === 'SINTER')),
+        ),
       ),
   ],
 
@@ -176,7 +185,7 @@ export const COLLECTION_COMMANDS: Commands = {
   ZINCRBY: [
     3,
     'writes',
-    (call, key, step, name) => update(call, key, name, (old) => scoreText(floatOf(old) + floatOf(step))),
+    (call, key, step, name) => asDouble(update(call, key, name, (old) => scoreText(floatOf(old) + floatOf(step)))),
   ],
   'ZRANGE ZREVRANGE ZRANGEBYSCORE ZREVRANGEBYSCORE': [-3, 'reads', range],
   'ZRANK ZREVRANK': [
@@ -199,10 +208,10 @@ export const COLLECTION_COMMANDS: Commands = {
   'ZPOPMIN ZPOPMAX': [
     -1,
     'writes',
-    (call, key, count = '1') => {
-      const taken = ranked(call, key).slice(0, integerOf(count));
+    (call, key, count?: string) => {
+      const taken = ranked(call, key).slice(0, integerOf(count ?? '1'));
       dropAll(call, key, taken);
-      return taken.flat();
+      return count === undefined ? taken.flatMap(([name, score]) => [name, asDouble(score)]) : withScores(taken);
     },
   ],
 };

@@ -2,6 +2,7 @@
 import { SIMULATION_EPOCH_MS } from '../../engine/kernel/time.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { globPattern } from '../../lib/regex/glob.ts';
+import type { Reply } from './resp.ts';
 
 /** A set's values are empty, and those of a sorted set are its scores. */
 export interface Collection {
@@ -19,21 +20,6 @@ export interface Keyspace {
   nextExpiry?: number | undefined;
 }
 
-/** A number is an integer, and a string is a bulk string. `raw` is already in RESP. */
-export type Reply = number | string | null | { readonly raw: string } | readonly Reply[];
-
-export const status = (text: string): Reply => ({ raw: `+${text}\r\n` });
-export const OK = status('OK');
-export const NO_LIST: Reply = { raw: '*-1\r\n' };
-
-/** Writes a reply in RESP, Redis's wire protocol. */
-export function encoded(reply: Reply): string {
-  if (reply === null) return '$-1\r\n';
-  if (typeof reply === 'number') return `:${reply}\r\n`;
-  if (typeof reply === 'string') return `$${reply.length}\r\n${reply}\r\n`;
-  return 'raw' in reply ? reply.raw : `*${reply.length}\r\n${reply.map(encoded).join('')}`;
-}
-
 /** Ends a command with an error reply. */
 export class Refusal extends Error {}
 
@@ -42,6 +28,10 @@ export class NotSimulated extends Error {}
 
 export function refuse(message: string): never {
   throw new Refusal(message);
+}
+
+export function lacking(what: string): never {
+  throw new NotSimulated(what);
 }
 
 export const syntaxError = (): never => refuse('ERR syntax error');

@@ -1,24 +1,20 @@
 /** Redis's commands on lists, of which some block until an element arrives. */
 import { seconds } from '../../engine/kernel/time.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
-import { textResponse } from '../../engine/runtime/sockets.ts';
 import {
   between,
   type Call,
   type Commands,
-  encoded,
   floatOf,
   integerOf,
   type Keyspace,
-  NO_LIST,
-  OK,
-  type Reply,
   refuse,
   remove,
   syntaxError,
   wrongType,
 } from './keyspace.ts';
 import { notePush, type QueueMeter } from './queue-meter.ts';
+import { NO_LIST, OK, type Reply } from './resp.ts';
 
 /** A pop from the first of `keys` that has an element, which may go into another list. */
 interface Pop {
@@ -86,16 +82,18 @@ function block({ context, state, connection }: Call<Lists>, wanted: Pop, timeout
   if (isLimited) context.schedule(seconds(limit), 'blocked');
 }
 
-/** Answers the blocked clients that can have an element, or whose time is over. */
-export function serveBlocked(context: ProgramContext, state: Lists): void {
+/** Takes out the blocked clients that can have an element, or whose time is over, and returns their replies. */
+export function unblocked(context: ProgramContext, state: Lists): { connection: number; reply: Reply }[] {
+  const replies = [];
   for (const waiting of state.blocked) {
     const isList = (key: string): boolean => Array.isArray(state.values[key]);
     const hasRoom = !waiting.target || isList(waiting.target.key) || !(waiting.target.key in state.values);
     const popped = hasRoom ? pop(context, state, { ...waiting, keys: waiting.keys.filter(isList) }) : null;
     if (popped === null && waiting.until > context.now) continue;
     state.blocked = state.blocked.filter((one) => one !== waiting);
-    context.sockets.respond(waiting.connection, textResponse(encoded(popped ?? NO_LIST)));
+    replies.push({ connection: waiting.connection, reply: popped ?? NO_LIST });
   }
+  return replies;
 }
 
 const isLeft = (side: string): boolean => (/^(left|right)$/i.test(side) ? side.length === 4 : syntaxError());

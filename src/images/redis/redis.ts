@@ -1,21 +1,17 @@
-/**
- * Redis. A request is one inline command, and the response is RESP. A first line `AUTH PASSWORD` logs the request in.
- * A `swarmscope:` note is a line before the reply. A command that is not simulated gets only the note.
- */
+/** The Redis server. */
 
 import type { Program } from '../../engine/runtime/program.ts';
-import { type FlowFailureReason, type FlowTarget, textResponse } from '../../engine/runtime/sockets.ts';
-import { memoized } from '../../lib/memoized.ts';
+import type { FlowFailureReason, FlowTarget } from '../../engine/runtime/sockets.ts';
 import { listenAt } from '../servers/bind-address.ts';
 import { noteOptions } from '../servers/data-file.ts';
 import { imageVersion } from '../servers/http-server.ts';
 import { keyCounts } from '../servers/stored-data.ts';
-import { type RedisState, runCommand } from './commands.ts';
+import type { RedisState } from './clients.ts';
+import { receiveBytes, receiveText, serveBlocked } from './connections.ts';
 import { dropExpired } from './keyspace.ts';
-import { serveBlocked } from './lists.ts';
 import { load, persist, saveAtShutdown, saveIfDue } from './persistence.ts';
 import { noteEmpty } from './queue-meter.ts';
-import { ignoredIn, isInGroup, NEWEST, settingsOf, wordsOf } from './settings.ts';
+import { ignoredIn, isInGroup, NEWEST, settingsOf } from './settings.ts';
 
 const stopped = (): RedisState => ({
   settings: {},
@@ -26,11 +22,6 @@ const stopped = (): RedisState => ({
   dataFile: '',
   blocked: [],
   clients: new Map(),
-});
-
-const parseQuery = memoized((body) => {
-  const [, login, line = ''] = /^(AUTH [^\n]*\n(?=.))?(.*)$/s.exec(body) ?? [];
-  return { login: login === undefined ? undefined : wordsOf(login), words: wordsOf(line) };
 });
 
 export const redis: Program<RedisState> = {
@@ -60,15 +51,11 @@ export const redis: Program<RedisState> = {
     listenAt(context, Number(settings.port), settings.bind);
     return { ...saved, blocked: [], clients: new Map() };
   },
-  request(context, state, { connection, request, hold }) {
-    const { login, words } = parseQuery(request.body);
-    const call = { context, state, connection, isHeld: hold };
+  request(context, state, incoming) {
+    const { bytes } = incoming.request;
     dropExpired(context, state);
-    const admission = login && runCommand(call, login);
-    const answer = admission?.startsWith('-') ? admission : runCommand(call, words);
-    if (answer !== undefined) context.sockets.respond(connection, textResponse(answer));
-    if (!hold) state.clients.delete(connection);
-    serveBlocked(context, state);
+    if (bytes === undefined) receiveText(context, state, incoming);
+    else receiveBytes(context, state, incoming.connection, bytes);
     // The queue meter, which measures the workers' backlog, has to learn that all lists are empty again.
     if (state.filling && !Object.values(state.values).some((value) => Array.isArray(value) && value.length > 0))
       noteEmpty(state, context.now);
@@ -92,6 +79,7 @@ export const redis: Program<RedisState> = {
   timer(context, state) {
     dropExpired(context, state);
     serveBlocked(context, state);
+    persist(context, state);
     saveIfDue(context, state);
   },
   signal(context, state, signal) {

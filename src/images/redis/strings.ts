@@ -10,17 +10,15 @@ import {
   matching,
   NotSimulated,
   nowMs,
-  OK,
   optionOf,
   pairsOf,
-  type Reply,
   refuse,
   remove,
-  status,
   syntaxError,
   type Value,
   wrongType,
 } from './keyspace.ts';
+import { OK, type Reply, status } from './resp.ts';
 
 const MAX_LENGTH = 4_000_000;
 

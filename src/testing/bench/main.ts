@@ -9,6 +9,7 @@ import { busyClusters } from './busy-clusters.ts';
 import { calibration } from './calibration.ts';
 import { checkpoints } from './checkpoints.ts';
 import { commandsSection } from './commands.ts';
+import { databaseClients } from './database-clients.ts';
 import { deploying } from './deploying.ts';
 import { dragging } from './dragging.ts';
 import { drawing } from './drawing/drawing.ts';
@@ -65,6 +66,7 @@ const sections: readonly Section[] = [
   checklist,
   whatIf,
   ownCode,
+  databaseClients,
   features,
   ownApplication,
   elections,

@@ -35,6 +35,8 @@ export const targets = {
   ownCodeSpeed: 20,
   ownCodeHourMegabytes: 300,
   ownCodeWhatIfRatio: 2,
+  /** The same with a query for each request. */
+  ownCodeQuerySpeed: 10,
   /** Virtual seconds per second with CPU costs, and the time without any as a multiple of that before the CPU model. */
   withCosts: 20,
   withoutCostsRatio: 1.05,

@@ -21,6 +21,7 @@ const FOLDERS = [
   'saved-2.0.0',
   'saved-80abd5eb',
   'saved-3.0.0',
+  'saved-dca639a5',
 ];
 
 /** The state of the cluster as a user sees it. */

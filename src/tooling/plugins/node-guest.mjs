@@ -1,5 +1,6 @@
 // Provides the module `#node-guest`: the Node.js that runs inside QuickJS (src/images/node/guest), as one script for each
-// entry of its library, and further ones for the code that they share.
+// entry of its library, and further ones for the code that they share. The scripts of the databases' clients are large, so
+// they are in `#node-clients`, each as a function that the page's build turns into a download (`on-demand.ts`).
 import { createHash } from 'node:crypto';
 import { existsSync, globSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
@@ -10,6 +11,7 @@ import { root } from '../ensure.mjs';
 const GUEST = join(root, 'src/images/node/guest');
 const ENTRY = '\0entry:';
 const PACKAGE = /^[^\0]*?node_modules[\\/]((.*node_modules[\\/])?(@[^\\/]+[\\/])?[^\\/]+)/;
+const CLIENT = /node_modules[\\/](pg|mysql2|(io)?redis\d*)[\\/]/;
 const LACKING = '\0lacking:';
 
 /** @type {(source: string) => string} */
@@ -48,7 +50,7 @@ const guestModules = {
   },
 };
 
-/** @typedef {{ boot: string, library: Record<string, string>, packages: string[] }} GuestBundle */
+/** @typedef {{ boot: string, library: Record<string, string>, clients: Record<string, string>, packages: string[] }} GuestBundle */
 
 /** @returns {Promise<GuestBundle>} */
 async function bundle() {
@@ -84,9 +86,17 @@ async function bundle() {
   const scripts = output.filter((file) => file.type === 'chunk');
   /** @type {(code: string) => string} */
   const wrapped = (code) => `(function(exports,require){const libraryLoader=require;${code}\n})`;
+  /** @type {(isClient: boolean) => Record<string, string>} */
+  const sources = (isClient) =>
+    Object.fromEntries(
+      scripts
+        .filter(({ moduleIds }) => moduleIds.some((id) => CLIENT.test(id)) === isClient)
+        .map(({ fileName, code }) => [fileName, wrapped(code)]),
+    );
   return {
     boot: boot.output[0].code,
-    library: Object.fromEntries(scripts.map(({ fileName, code }) => [fileName, wrapped(code)])),
+    library: sources(false),
+    clients: sources(true),
     packages: [...new Set(scripts.flatMap(({ moduleIds }) => moduleIds).flatMap((id) => PACKAGE.exec(id)?.[1] ?? []))],
   };
 }
@@ -117,13 +127,26 @@ export async function bundleGuest() {
   return guest;
 }
 
+export const NODE_CLIENTS = '\0node-clients';
+
+/**
+ * @param {(name: string, script: string) => string} expressionOf Returns the code that yields a script.
+ * @returns {Promise<string>}
+ */
+export async function clientsModule(expressionOf) {
+  const scripts = Object.entries((await bundleGuest()).clients);
+  const members = scripts.map(([name, script]) => `${JSON.stringify(name)}: () => ${expressionOf(name, script)}`);
+  return `export default { ${members.join(', ')} };`;
+}
+
 /** @type {import('rolldown').Plugin} */
 export const nodeGuest = {
   name: 'node-guest',
-  resolveId: { filter: { id: /^#node-guest$/ }, order: 'pre', handler: () => '\0node-guest' },
+  resolveId: { filter: { id: /^#node-(guest|clients)$/ }, order: 'pre', handler: (id) => `\0${id.slice(1)}` },
   load: {
-    filter: { id: /^\0node-guest$/ },
-    async handler() {
+    filter: { id: /^\0node-(guest|clients)$/ },
+    async handler(id) {
+      if (id === NODE_CLIENTS) return clientsModule((_name, script) => JSON.stringify(script));
       const { boot, library } = await bundleGuest();
       return `export default ${JSON.stringify({ boot, library })};`;
     },

@@ -93,7 +93,7 @@ export class Machine {
   }
 
   /** Runs the guest's `boot`. Throws if that fails. */
-  static prepare({ boot, library }: GuestBundle): Prepared {
+  static prepare({ boot, library, clients = {} }: GuestBundle): Prepared {
     const compiler = new Machine().initialize();
     const bytecodes = new Map<string, Uint8Array>();
     const compile = (source: string, name: string): Uint8Array => {
@@ -104,6 +104,7 @@ export class Machine {
       return bytecode;
     };
     const bytecodeOf = (name: string): Uint8Array => {
+      if (Object.hasOwn(clients, name)) return bytecodes.get(name) ?? compile(clients[name]!(), name);
       if (!Object.hasOwn(library, name)) throw new Error(`the guest has no script ${name}`);
       return bytecodes.get(name) ?? compile(library[name]!, name);
     };

@@ -1,7 +1,7 @@
 /** Runs a sample on the Node.js that runs the tests, with the project's copies of the real packages. */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
@@ -20,7 +20,8 @@ export async function onRealNode(
   }
   mkdirSync(join(folder, 'node_modules'));
   for (const [name, major] of Object.entries(sample.packages)) {
-    const installed = name === 'express' && major === '4' ? 'express4' : name;
+    // An older version is installed under a name such as `express4`.
+    const installed = existsSync(resolve('node_modules', name + major)) ? name + major : name;
     symlinkSync(resolve('node_modules', installed), join(folder, 'node_modules', name));
   }
   const env = { ...VARIABLES, ...variables, HOST: '127.0.0.1', TZ: 'UTC', LANG: 'en_US' };
