@@ -6,8 +6,8 @@ export function listeningPortsOf(machines: readonly Machine[]): Map<string, numb
   for (const { runtime } of machines)
     for (const { config, listening } of runtime.state.containers.values()) {
       const service = config.labels['com.docker.swarm.service.id'];
-      const ports = listening.flatMap(({ port, protocol, isLoopback }) =>
-        protocol === 'tcp' && !isLoopback ? port : [],
+      const ports = listening.flatMap(({ port, protocol, addresses }) =>
+        protocol === 'tcp' && !addresses?.every((address) => address.startsWith('127.')) ? port : [],
       );
       if (service && ports.length > 0) byService.set(service, ports);
     }

@@ -3,16 +3,17 @@
  * A server runs inside the shell's process, and its timers and connections carry a prefix. So
  * `sh -c 'migrate && nginx'` skips `migrate` with a note, and then runs the simulated nginx.
  *
- * Simplified: a shell starts one server at a time. The server gets the shell's signals, as after `exec`, and only
- * Node.js in the foreground follows redirections of its output. A command that is not simulated succeeds with a note; if the main script ends with one, it is
- * taken to be the server, and the stand-in (a generic server) plays it. The stand-in also takes over if the script
- * fails for a file of an unknown image.
+ * Simplified: a shell starts one server at a time, and only Node.js in the foreground follows redirections of its output.
+ * A command that is not simulated succeeds with a note; if the main script ends with one, it is taken to be the server,
+ * and the stand-in (a generic server) plays it. The stand-in also takes over if the script fails for a file of an
+ * unknown image.
  */
 
 import type { Container, Image, ProcessState } from '../engine/runtime/container.ts';
 import {
   CTRL_C,
   chosenProgram,
+  JOB_EXITED,
   type Launch,
   type LaunchResult,
   type Program,
@@ -20,6 +21,7 @@ import {
   SERVER_EXITED,
   type ServerRecords,
 } from '../engine/runtime/program.ts';
+import { fatalSignalNumber } from '../engine/runtime/signals.ts';
 import { saysAbsent } from '../lib/says-absent.ts';
 import type { HeldData } from '../protocol/snapshot.ts';
 import { busyboxHttpd } from './busybox/httpd.ts';
@@ -62,6 +64,8 @@ interface Server {
   env: readonly string[];
   /** The shell waits for it (`foreground`), goes on beside it (`background`), or has already ended (`last`). */
   mode: 'foreground' | 'background' | 'last';
+  /** It has replaced the shell, and gets its signals. */
+  isFirst: boolean;
   ports: number[];
 }
 
@@ -93,7 +97,7 @@ export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): 
     const { sockets } = context;
     return derived(context, {
       config: { ...context.config, env: server.env },
-      isChild: !isMain || context.stdin,
+      isChild: !isMain || (isLenient(context) ? context.stdin : !server.isFirst),
       schedule: (delay, kind) => context.schedule(delay, prefix + kind),
       compute: (kind, connection) => context.compute?.(prefix + kind, connection) ?? false,
       sockets: {
@@ -111,6 +115,7 @@ export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): 
         for (const port of server.ports) sockets.unlisten(port);
         if (server.mode === 'last') context.exit(code);
         else if (server.mode === 'foreground') context.schedule(1, `${SERVER_EXITED}${code}`);
+        else if (!isLenient(context)) context.schedule(1, `${JOB_EXITED}${code}`);
       },
     });
   };
@@ -119,10 +124,10 @@ export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): 
     context: ProgramContext,
     launcher: Launches,
     program: Program,
-    { words, env }: Pick<Launch, 'words' | 'env'>,
+    { words, env, isFirst }: Omit<Launch, 'isBackground'>,
     mode: Server['mode'],
   ): void => {
-    const server: Server = { name: program.name, state: null, env, mode, ports: [] };
+    const server: Server = { name: program.name, state: null, env, mode, isFirst: isFirst && mode !== 'background', ports: [] };
     const before = { server: launcher.server, started: launcher.started };
     launcher.started++;
     launcher.server = server;
@@ -191,6 +196,11 @@ export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): 
           return isFound || catalogue.assumes?.(context, baseName(path)) === true;
         },
         start: (launch) => start(context, launcher, launch),
+        signal(name) {
+          const { server } = launcher;
+          if (isMain && name !== 'KILL') context.signalMain(name, 'server');
+          else if (server) signalChild(name)(programNamed(server.name), serverContext(context, launcher, server), server.state);
+        },
       },
       get files() {
         return notingPermissions(context, launcher);
@@ -203,7 +213,7 @@ export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): 
         const { skipped } = launcher;
         if (launcher.missedFile && code !== 0) {
           const words = context.config.command.flatMap((text) => text.split(/\s+/));
-          return startServer(context, launcher, standIn as Program, { words, env: context.config.env }, 'last');
+          return startServer(context, launcher, standIn as Program, { words, env: context.config.env, isFirst: true }, 'last');
         }
         // If a script ends with a skipped command, as in `migrate && ./server`, a stand-in plays that command.
         const isServer =
@@ -273,15 +283,34 @@ export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): 
       else if (state.launcher.server?.name === NODE) inServer(context, state, (p, c, s) => p.input?.(c, s, text));
       else if (context.tty && text?.includes(CTRL_C)) inServer(context, state, (p, c, s) => void p.signal(c, s, 'INT'));
     },
-    signal(context, state, signal) {
+    signal(context, state, signal, target) {
+      const { server } = state.launcher;
+      if (target === 'server' && server && !server.isFirst && !isLenient(context)) {
+        inServer(context, state, signalChild(signal));
+        return true;
+      }
       let isTaken = false;
-      (hasForegroundServer(state) ? inServer : inShell)(context, state, (p, c, s) => {
+      const isForServer = isLenient(context) ? hasForegroundServer(state) : server?.isFirst;
+      (isForServer ? inServer : inShell)(context, state, (p, c, s) => {
         isTaken = p.signal(c, s, signal);
       });
       return isTaken;
     },
   };
 }
+
+const isLenient = ({ earlier }: ProgramContext): boolean => earlier.includes('lenientConnections');
+
+/** Unlike the first process, a child ends on a signal that it does not handle. */
+const signalChild =
+  (signal: string): Step =>
+  (program, context, state) => {
+    const number = fatalSignalNumber(signal);
+    const isTaken = signal !== 'KILL' && program.signal(context, state, signal);
+    if (isTaken || number === undefined) return;
+    program.release?.(state);
+    context.exit(128 + number);
+  };
 
 function isScriptFile({ files }: ProgramContext, path: string): boolean {
   return path.includes('/') && files.read(path) !== null;
@@ -296,6 +325,10 @@ export function serverIn({ processes: [main] }: Container): ProcessState['progra
   return main?.program.name === MAIN_SHELL
     ? (main.program.state as LauncherState | null)?.launcher.server
     : main?.program;
+}
+
+export function hasShellInFront({ processes: [main] }: Container): boolean {
+  return main?.program.name === MAIN_SHELL && (main.program.state as LauncherState | null)?.launcher.server?.isFirst === false;
 }
 
 export function runsStandIn(container: Container): boolean {

@@ -24,7 +24,8 @@ export interface ConnectionFailure {
 /**
  * Why a container refused a connection. `other-port`: its program listens elsewhere. `starting` and `idle`: it listens nowhere,
  * soon or long after its start. `old-task`: it was started before its service published the port. `loopback`: it listens on
- * that port, but only on 127.0.0.1. `followsExpose`: the program is a stand-in, which has its ports from the user's `EXPOSE`.
+ * that port, but only on 127.0.0.1, or with `other-address` on those that it names.
+ * `followsExpose`: the program is a stand-in, which has its ports from the user's `EXPOSE`.
  */
 export type ContainerRefusal =
   | {
@@ -33,7 +34,12 @@ export type ContainerRefusal =
       readonly listening: readonly number[];
       readonly followsExpose?: true;
     }
+  | { readonly is: 'other-address'; readonly addresses: readonly string[] }
   | { readonly is: 'starting' | 'idle' | 'old-task' | 'loopback' };
+
+/** Returns true if the program listens, but at another port or address. */
+export const listensElsewhere = (refusal: ContainerRefusal | null | undefined): boolean =>
+  refusal?.is === 'other-port' || refusal?.is === 'other-address' || refusal?.is === 'loopback';
 
 /** Failures of one connection for the same reason, with no long pause between them. `at` is the time of the latest. */
 export interface FailureRun extends ConnectionFailure {

@@ -65,6 +65,12 @@ const ENDED_IN = {
    * `mysql` succeeded although they had skipped a statement.
    */
   lenientDefaults: 18,
+  /**
+   * A shell and npm passed every signal on to their server, and `wait` did not notice its end. A server that was bound to
+   * an address other than the loopback answered on all. A connection gave up resending after 13 s, and a full backlog of
+   * Node.js reset it.
+   */
+  lenientConnections: 18,
 } as const;
 
 /** The background clients' timeout under `impatientClients`. */

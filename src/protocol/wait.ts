@@ -52,8 +52,11 @@ export interface WaitDetails {
   'start-period': Plain;
   /** Too few health checks have failed so far. The deadline assumes that the next ones fail at once. */
   'health-retries': Plain;
-  /** `isRemoved`: the swarm has given up the task with its service. `isFinishing`: it is finishing its requests. */
-  'stop-grace': { signal: string; isRemoved?: true; isFinishing?: true };
+  /**
+   * `isRemoved`: the swarm has given up the task with its service. `isFinishing`: it is finishing its requests.
+   * `hasShellInFront`: the signal went to the shell that has started the server.
+   */
+  'stop-grace': { signal: string; isRemoved?: true; isFinishing?: true; hasShellInFront?: true };
   // The client waits for a service's tasks, for one of them on a node that is Down, or to verify that they are stable.
   convergence: { command: string };
   'down-node': { command: string };

@@ -1,5 +1,6 @@
 /** Finds the failed outgoing calls that may explain why a service's task exited, for rules such as `crash-loop`. */
 
+import { listensElsewhere } from '../../protocol/connection-view.ts';
 import type { ConnectionView, FailureRun } from '../../protocol/connection-view.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Unreached } from '../../protocol/finding.ts';
@@ -60,7 +61,7 @@ function mistakeIn(
   { snapshot }: Situation,
 ): Pick<Unreached, 'mismatch'> {
   const { refusal, reason } = run;
-  if (refusal?.is === 'other-port' || refusal?.is === 'loopback') return { mismatch: { of: 'address', refusal } };
+  if (refusal && listensElsewhere(refusal)) return { mismatch: { of: 'address', refusal } };
   const mismatch = reason === 'name not found' ? nameMismatchOf(host, service, snapshot) : undefined;
   return mismatch?.meant ? { mismatch } : {};
 }

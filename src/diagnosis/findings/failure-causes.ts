@@ -3,6 +3,7 @@
  * a series of failures of one kind on one connection. `found` has the findings of the rules that have run so far.
  */
 
+import { listensElsewhere } from '../../protocol/connection-view.ts';
 import type { FailureRun } from '../../protocol/connection-view.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
@@ -250,7 +251,7 @@ function taskProblemCodes({ drop, detail }: FailureRun, hasNoRunningTask: boolea
 
 /** Returns true if the program has had time to start and does not listen on the port, which no fault explains. */
 export const isRefusedByProgram = ({ refusal }: FailureRun): boolean =>
-  refusal?.is === 'other-port' || refusal?.is === 'idle' || refusal?.is === 'loopback';
+  refusal?.is === 'idle' || listensElsewhere(refusal);
 
 export const isServerSilent = ({ detail }: FailureRun): boolean => detail?.code === 'server-silent';
 

@@ -3,6 +3,7 @@
  * a change that the caption shows step by step, such as a scaling, and its recap is the closing summary.
  */
 
+import { listensElsewhere } from '../../protocol/connection-view.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import { currentOf, type StoryView } from '../../protocol/story.ts';
 import type { CaptionRole } from './traits.ts';
@@ -80,7 +81,7 @@ export function roleOfFailedRequest({ code, figures }: Finding, [worst]: readonl
   const { end } = figures;
   const isUsersMistake =
     end.is === 'refused'
-      ? end.refusal.is === 'other-port' || end.refusal.is === 'loopback'
+      ? listensElsewhere(end.refusal)
       : (end.is === 'name-unknown' && end.mismatch.meant?.by === 'container-name') ||
         ['name-outside', 'name-apart', 'default-bridge', 'loopback'].includes(end.is);
   const isWorstAboutOtherService =

@@ -145,7 +145,7 @@ export function waitText(wait: Wait, hasLeft = false): ReasonText {
 }
 
 function stopText(
-  { name, node: host, signal, isRemoved, isFinishing }: Wait<'stop-grace'>,
+  { name, node: host, signal, isRemoved, isFinishing, hasShellInFront }: Wait<'stop-grace'>,
   length: string,
 ): ReasonText {
   const [container, node] = [shortContainerName(name), host ?? ''];
@@ -161,7 +161,7 @@ function stopText(
     symptom: isRemoved
       ? t`The removed task ${container} on ${node} has not exited on ${signal}.`
       : t`${container} on ${node} has not exited on ${signal}.`,
-    advice: t`The program may still be finishing. Process 1 of a container ignores a signal that it has no handler for. Add a handler, or use \`--init\`. If the program does get the signal, it may expect another \`--stop-signal\`.`,
+    advice: hasShellInFront ? t`The signal went to the shell that started the program, and a shell does not pass it on by itself. Write \`exec\` before the command that starts the program.` : t`The program may still be finishing. Process 1 of a container ignores a signal that it has no handler for. Add a handler, or use \`--init\`. If the program does get the signal, it may expect another \`--stop-signal\`.`,
   };
 }
 

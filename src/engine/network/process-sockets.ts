@@ -138,16 +138,12 @@ function networkInfoOf(node: NodeNetwork, { id }: Container, readHostNetwork: ()
   };
 }
 
-/** Simplified: a program listens on all IPv4 addresses unless it is a user's own page, and the sockets of Docker's DNS server are left out. */
+/** Simplified: IPv6 and the sockets of Docker's DNS server are left out. */
 export function socketsIn(node: NodeNetwork, sandbox: Sandbox): Listening {
   const sockets = node.containersIn(sandbox).flatMap(({ listening }) => listening);
-  return sockets.map(({ port, protocol, isLoopback, isIpv4Only }) => ({
-    protocol,
-    address: isLoopback ? '127.0.0.1' : '0.0.0.0',
-    port,
-    process: '',
-    ...(isIpv4Only && { isIpv4Only }),
-  }));
+  return sockets.flatMap(({ port, protocol, addresses = ['0.0.0.0'], isIpv4Only }) =>
+    addresses.map((address) => ({ protocol, address, port, process: '', ...(isIpv4Only && { isIpv4Only }) })),
+  );
 }
 
 export function interfacesOf(node: NodeNetwork, { interfaces }: Sandbox): NetworkInfo['interfaces'] {

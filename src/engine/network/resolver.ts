@@ -11,9 +11,11 @@
 import { memoized } from '../../lib/memoized.ts';
 import { numericHost } from '../../lib/numeric-host.ts';
 import { isIpv4 } from '../../lib/subnets.ts';
+import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import { addressInHosts, HOSTS_FILE } from '../../protocol/host-files.ts';
 import type { Hardware } from '../hardware/hardware.ts';
 import type { Random } from '../kernel/random.ts';
+import { isInHostsFile } from '../runtime/network-files.ts';
 import type { RuntimeState } from '../runtime/runtime.ts';
 import type { ResolveResult } from '../runtime/sockets.ts';
 import { publicAddress } from './internet.ts';
@@ -36,12 +38,12 @@ export function resolveName(
   node: NodeNetwork,
   sandbox: Sandbox | null,
   asked: string,
-  options: { hosts: boolean; outside: OutsideNames; rng: Random },
+  options: { hosts: boolean; outside: OutsideNames; rng: Random; earlier?: EarlierRules },
 ): ResolveResult {
   const query = parseQuery(asked);
   const { name } = query;
   if (query.isAddress) return found(asked, [name], 'hosts', null);
-  const fromFile = options.hosts ? (query.numeric ?? hostsFile(node, sandbox, query.key)) : null;
+  const fromFile = options.hosts ? (query.numeric ?? hostsFile(node, sandbox, query.key, options.earlier)) : null;
   if (fromFile) return found(asked, [fromFile].flat(), 'hosts', null);
   if (sandbox && !sandbox.host) {
     const answer = onNetworks(node, sandbox, query, options.rng);
@@ -68,12 +70,14 @@ export function addressInHostsOf(disk: Pick<RuntimeState, 'bound'>, name: string
   return addressInHosts(disk.bound[HOSTS_FILE]?.['/']?.text ?? '', name);
 }
 
-function hostsFile(node: NodeNetwork, sandbox: Sandbox | null, key: string): string | string[] | null {
+function hostsFile(node: NodeNetwork, sandbox: Sandbox | null, key: string, earlier: EarlierRules = []): string | string[] | null {
   if (key === 'localhost') return '127.0.0.1';
   const extra = sandbox?.extraHosts?.filter((entry) => entry.name.toLowerCase() === key && isIpv4(entry.address));
   if (extra?.length) return extra.map(({ address }) => address);
   if (!sandbox || sandbox.host) return key === node.machine.toLowerCase() ? node.address : null;
-  return key === sandbox.hostname.toLowerCase() ? (sandbox.interfaces[0]?.address ?? '127.0.0.1') : null;
+  if (key !== sandbox.hostname.toLowerCase()) return null;
+  const named = sandbox.interfaces.find(({ networkName }) => isInHostsFile(networkName) || earlier.includes('lenientConnections'));
+  return (named ?? sandbox.interfaces[0])?.address ?? '127.0.0.1';
 }
 
 interface Zone {

@@ -3,6 +3,7 @@
  * Names follow Docker's container states and `moby: daemon/container`.
  */
 
+import type { Binding } from './sockets.ts';
 import type * as api from '../../docker/engine-api.ts';
 import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
@@ -234,7 +235,7 @@ export interface Container {
   /** The running processes, the main one first. Empty unless running. */
   processes: ProcessState[];
   /** The ports that its processes listen on. */
-  listening: { port: number; protocol: 'tcp' | 'udp'; process: number; isLoopback?: true; isIpv4Only?: true }[];
+  listening: ({ port: number; protocol: 'tcp' | 'udp'; process: number } & Binding)[];
   /** Its variables that name a secret, and that its program would read from a file as `VARIABLE_FILE`. */
   fileVariables?: readonly string[];
   /** The number for the next exec or health check process. */
@@ -362,6 +363,6 @@ export function isListeningOn(
 ): boolean {
   if (processes[0]?.isFinishing) return false;
   return listening.some(
-    (socket) => socket.port === port && socket.protocol === protocol && (!socket.isLoopback || address === '127.0.0.1'),
+    (socket) => socket.port === port && socket.protocol === protocol && (socket.addresses?.includes(address) ?? true),
   );
 }

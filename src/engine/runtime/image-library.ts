@@ -98,6 +98,8 @@ export interface ImageLibrary {
   ownPageOf(container: Container): string | undefined;
   /** Returns true while the container's server is the user's own program. */
   runsOwnCode(container: Container): boolean;
+  /** Returns true if a shell has started the container's server, and is still the first process. */
+  hasShellInFront(container: Container): boolean;
   /** Returns true if the container's server finishes its requests before it acts on this signal. */
   finishesOn(container: Container, image: Image | undefined, signal: string): boolean;
   /** Returns how long the container's server keeps an idle HTTP connection, or undefined if it sets no known limit. */

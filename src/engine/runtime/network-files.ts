@@ -3,6 +3,9 @@ import { type ContainerConfig, carriedList } from './container.ts';
 import { extraHostsOf } from './extra-hosts.ts';
 import type { ProgramContext } from './program.ts';
 
+/** The gateway bridge and the ingress network add no entry. Simplified: they are known by their default names. */
+export const isInHostsFile = (network: string): boolean => network !== 'docker_gwbridge' && network !== 'ingress';
+
 /** Returns one of the files that the daemon generates, or null for another path. */
 export function networkFile(
   context: Pick<ProgramContext, 'network' | 'hostname' | 'config'>,
@@ -23,9 +26,8 @@ export function networkFile(
         'ff02::1\tip6-allnodes',
         'ff02::2\tip6-allrouters',
         ...extraHostsOf(owner).map(({ name, address }) => `${address}\t${name}`),
-        // The gateway bridge and the ingress network add no entry. Simplified: they are known by their default names.
         ...interfaces
-          .filter(({ network }) => network !== 'docker_gwbridge' && network !== 'ingress')
+          .filter(({ network }) => isInHostsFile(network))
           .filter(({ network, gateway }) => network !== 'host' || gateway !== null)
           .map(({ address }) => `${address.split('/')[0]}\t${context.hostname}`),
         '',

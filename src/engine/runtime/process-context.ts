@@ -12,7 +12,7 @@ import type { Container, Image, ProcessState } from './container.ts';
 import type { ContainerFiles, FileNode } from './container-files.ts';
 import type { Cpu } from './cpu.ts';
 import type { Processes } from './processes.ts';
-import type { Program, ProgramContext } from './program.ts';
+import type { Program, ProgramContext, SignalTarget } from './program.ts';
 import type { AppRequest, Sockets } from './sockets.ts';
 import type { Wiring, WiringSource } from './wiring.ts';
 
@@ -37,7 +37,7 @@ export interface ProcessesHost {
   /** Infers the ports and calls of stand-ins, the generic servers that play images which are not simulated. */
   readonly inference: WiringSource | undefined;
   /** Returns true if the container's server finishes its requests before it acts on this signal. */
-  finishesOn(container: Container, signal: string): boolean;
+  finishesOn(container: Container, signal: string, target: SignalTarget): boolean;
   allocate(container: Container, bytes: number, isExec: boolean): boolean;
   architecture(): string;
   capacity: NonNullable<ProgramContext['capacity']>;
@@ -127,7 +127,7 @@ export class ProcessContext implements ProgramContext {
 
   readonly stall = (error: Error): Micros => this.runner.stall(this.container, this.process, error);
 
-  readonly signalMain: ProgramContext['signalMain'] = (signal) => this.runner.signal(this.container, signal);
+  readonly signalMain: ProgramContext['signalMain'] = (signal, target) => this.runner.signal(this.container, signal, target);
 
   get sockets(): Sockets {
     return (this.ownSockets ??= socketsOf(this.container, this.process, this.runner));
@@ -216,7 +216,7 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
   const sockets = network.sockets(container);
   const qualified = (token: string): string => `${container.run}.${process.number}/${token}`;
   return {
-    listen: (port, protocol = 'tcp', isLoopback = false, isIpv4Only = false) => {
+    listen: (port, protocol = 'tcp', binding = {}) => {
       const isSame = (one: { port: number; protocol: string }): boolean =>
         one.port === port && one.protocol === protocol;
       // Simplified: the second listener in a shared namespace keeps running.
@@ -224,16 +224,7 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
         const note = `swarmscope: port ${port}/${protocol} is in use in this network namespace; a real server would fail to bind it\n`;
         host.written(container, process, 'stderr', note);
       }
-      container.listening = [
-        ...container.listening,
-        {
-          port,
-          protocol,
-          process: process.number,
-          ...(isLoopback && { isLoopback }),
-          ...(isIpv4Only && { isIpv4Only }),
-        },
-      ];
+      container.listening = [...container.listening, { port, protocol, process: process.number, ...binding }];
       if (process.token === null && protocol === 'tcp') host.inference?.serves(container, port);
     },
     unlisten: (port, protocol = 'tcp') => {

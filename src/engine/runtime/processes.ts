@@ -18,6 +18,7 @@ import {
   type ProcessNetwork,
   type Program,
   type ProgramContext,
+  type SignalTarget,
 } from './program.ts';
 import type { ExecOptions } from './runtime.ts';
 import { fatalSignalNumber } from './signals.ts';
@@ -183,7 +184,7 @@ export class Processes {
     return STALL_TIME;
   }
 
-  /** Handles a process's timer (`NUMBER/KIND`), its graceful stop (`NUMBER/finish-requests/SIGNAL`) or its exit (`NUMBER/exit/CODE`). */
+  /** Handles a process's timer (`NUMBER/KIND`), its graceful stop (`NUMBER/finish-requests/SIGNAL/TARGET`) or its exit (`NUMBER/exit/CODE`). */
   timer(id: string, run: number, kind: string): void {
     const [number = '', ...kindParts] = kind.split('/');
     const container = this.host.find(id);
@@ -198,7 +199,7 @@ export class Processes {
       if (kindParts[0] === EXIT) this.end(container, process, Number(kindParts[1]));
       return;
     }
-    if (kindParts[0] === FINISH) return this.finish(container, kindParts[1]!);
+    if (kindParts[0] === FINISH) return this.finish(container, kindParts[1]!, kindParts[2] as SignalTarget);
     this.run(
       container,
       process,
@@ -221,32 +222,32 @@ export class Processes {
   }
 
   /** Sends a signal other than KILL to the main process. */
-  signal(container: Container, signal: string): void {
-    if (this.host.finishesOn(container, signal)) this.finish(container, signal);
-    else this.handleSignal(container, signal);
+  signal(container: Container, signal: string, target: SignalTarget = 'first'): void {
+    if (this.host.finishesOn(container, signal, target)) this.finish(container, signal, target);
+    else this.handleSignal(container, signal, target);
   }
 
   /**
    * Holds the signal of a graceful stop back until the server has answered its requests.
    * Simplified: only the grace period limits that time, and an open WebSocket is not waited for.
    */
-  private finish(container: Container, signal: string): void {
+  private finish(container: Container, signal: string, target: SignalTarget): void {
     const [main] = container.processes;
     if (!main) return;
     if (this.network.isServing?.(container)) {
       main.isFinishing = true;
-      return this.setTimer(container, `${main.number}/${FINISH}/${signal}`, FINISH_TIME);
+      return this.setTimer(container, `${main.number}/${FINISH}/${signal}/${target}`, FINISH_TIME);
     }
-    this.handleSignal(container, signal);
+    this.handleSignal(container, signal, target);
     // A script goes on after its server has ended, and may start another.
     if (!main.ending) delete main.isFinishing;
   }
 
   /** Under an init process, an unhandled signal terminates the program. */
-  private handleSignal(container: Container, signal: string): void {
+  private handleSignal(container: Container, signal: string, target: SignalTarget): void {
     this.run(container, container.processes[0], (program, context, state) => {
       const number = fatalSignalNumber(signal);
-      const isTaken = program.signal(context, state, signal);
+      const isTaken = program.signal(context, state, signal, target);
       // By convention, death by signal N gives the exit code 128 + N.
       if (!isTaken && container.config.init && number !== undefined) context.exit(128 + number);
     });

@@ -102,14 +102,16 @@ export interface ProgramContext {
   enter(path: string): void;
   /** Writes to the output of the container's main process. */
   writeAsMain(stream: 'stdout' | 'stderr', text: string): void;
-  /** Sends a signal to the container's main process. */
-  signalMain(signal: string): void;
+  /** Sends a signal to the container's main process, or to the server that it has started. */
+  signalMain(signal: string, target?: SignalTarget): void;
   /** Given to the shell by the program that hosts it. Without it, the shell has all of its own commands and no others. */
   readonly launcher?: {
     /** Called before each command, with whether its program was found. Returns false if the command is to fail. */
     admits(path: string, isFound: boolean): boolean;
     /** Starts a command that the shell does not implement. */
     start(launch: Launch): LaunchResult;
+    /** Sends a signal to the server that it has started. */
+    signal?(name: string): void;
     /** Present in a Dockerfile's `RUN` step, which has no network. */
     readonly build?: {
       /** Called before each command, builtins included. Returns true if it is left out. */
@@ -125,13 +127,20 @@ export interface Launch {
   /** The command's environment, as `NAME=VALUE`. */
   readonly env: readonly string[];
   readonly isBackground: boolean;
+  /** It replaces the shells that have started it, and so gets the container's signals. */
+  readonly isFirst: boolean;
 }
+
+/** Who gets a signal: the container's first process, as from Docker, or its server, as from `kill` with that one's ID. */
+export type SignalTarget = 'first' | 'server';
 
 /** After `foreground`, the shell waits for the timer `SERVER_EXITED`. `skipped` counts as success. */
 export type LaunchResult = 'foreground' | 'background' | 'skipped';
 
 /** The kind of the shell's timer that reports a server's exit. The exit code follows it. */
 export const SERVER_EXITED = 'server-exited/';
+/** The same for a server in the background. */
+export const JOB_EXITED = 'job-exited/';
 
 /** The records of a server, counted in each unit that it has. `item` counts the elements of lists. */
 export type RecordCounts = Partial<Record<'row' | 'table' | 'item' | 'key', number>>;
@@ -200,7 +209,7 @@ export interface Program<State = unknown> {
    * Handles a signal other than KILL and returns true if it did. As in Linux, PID 1 ignores signals that it does not
    * handle.
    */
-  signal(context: ProgramContext, state: State, signal: string): boolean;
+  signal(context: ProgramContext, state: State, signal: string, target?: SignalTarget): boolean;
 }
 
 /** Returns the program that starts in place of `program`, which may be that one itself. */

@@ -162,8 +162,9 @@ export class Runtime {
       pushed: (container) =>
         this.images.pushed([{ config: container.config, files: this.filesOf(container) }]).map(([name]) => name),
       inference: host.inference,
-      finishesOn: (container, signal) =>
+      finishesOn: (container, signal, target) =>
         !kernel.earlier.includes('briefConnections') &&
+        (target === 'server' || !this.hasShellInFront(container)) &&
         host.library.finishesOn(container, this.images.ofContainer(container), signal),
       isLocked: (file) => host.isLocked?.(file) ?? false,
       swarmStore: (container) => host.swarmStore?.(container) ?? null,
@@ -430,6 +431,11 @@ export class Runtime {
       container.stopping = { signal: `SIG${signalName(signal)}`, since: now, killAt: now + wait };
     this.signal(container, signal);
     if (container.state === 'running') this.schedule(wait, 'runtime.grace-over', { id, run: container.run });
+  }
+
+  /** Returns true if the container's signals go to a shell, and not to the server that it has started. */
+  hasShellInFront(container: Container): boolean {
+    return this.library.hasShellInFront(container) && !this.kernel.earlier.includes('lenientConnections');
   }
 
   /** Returns how long the container's server keeps an idle HTTP connection, or undefined if it sets no known limit. */

@@ -137,10 +137,18 @@ export interface LoginRefusal {
   readonly keptIn?: string | undefined;
 }
 
+/** The settings of a listening socket. */
+export interface Binding {
+  /** It answers only at these. Absent: at all. */
+  readonly addresses?: readonly string[];
+  /** It would refuse `::1`. */
+  readonly isIpv4Only?: true;
+}
+
 /** The sockets that a program has: part of its context. */
 export interface Sockets {
-  /** Starts listening on a port, of all addresses or only of 127.0.0.1. With `isIpv4Only`, it would refuse `::1`. */
-  listen(port: number, protocol?: 'tcp' | 'udp', isLoopback?: boolean, isIpv4Only?: boolean): void;
+  /** Starts listening on a port. */
+  listen(port: number, protocol?: 'tcp' | 'udp', binding?: Binding): void;
   /** Stops listening on a port. */
   unlisten(port: number, protocol?: 'tcp' | 'udp'): void;
   /** Answers a request. */

@@ -351,6 +351,7 @@ export class TaskExecutor implements Executor {
       reason: 'stop-grace',
       signal,
       ...(isFinishing && { isFinishing }),
+      ...(this.runtime.hasShellInFront(container) && { hasShellInFront: true }),
       count: 1,
       since,
       until: killAt,

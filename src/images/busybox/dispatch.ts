@@ -9,6 +9,7 @@ import { baseName } from '../catalogue/image-tools.ts';
 import { bad, noteIgnored, type Output, skipped } from './command.ts';
 import { echoArguments } from './dash.ts';
 import { isUnsimulatedFile } from './file-commands.ts';
+import { becomesFirst } from './first-process.ts';
 import { type MemoryDemand, memoryDemandOf, pipedDemandOf, STRESS_FAILURE } from './memory-hog.ts';
 import { listen, wantsToListen } from './netcat-listener.ts';
 import { awaitBackground, kill, sendToBackground, sleep, startTimeout } from './process-commands.ts';
@@ -71,8 +72,8 @@ export function dispatch(call: Call, state: ScriptState, path: string, starter?:
   if (demand) return takeMemory(context, state, demand);
   if (readsZeros) noteIgnored(context, 'the content of /dev/zero');
   if (name === 'sleep') return sleep(context, state, args);
-  if (name === 'wait') return awaitBackground(context, state);
-  if (name === 'kill') return give(context, state, kill(context, args));
+  if (name === 'wait') return awaitBackground(context, state, args);
+  if (name === 'kill') return give(context, state, kill(context, state, args));
   if (name === 'watch') {
     context.log('stderr', 'swarmscope: watch is not simulated in containers, and only waits.');
     return 'wait';
@@ -108,9 +109,11 @@ const READS_NO_FILES = /^(:|echo|printf|basename|dirname|expr|tr|df|true|false)$
 function launch(context: ProgramContext, state: ScriptState, words: readonly string[]): number | 'wait' {
   const isBackground = Boolean(current(state).background);
   if (!context.launcher) return give(context, state, cannotRun(context, words[0]!, 'absent'));
-  const result = context.launcher.start({ words, env: context.config.env, isBackground });
-  if (result === 'background' && isBackground) sendToBackground(context, state, 'wait');
-  return result === 'foreground' ? 'wait' : 0;
+  const result = context.launcher.start({ words, env: context.config.env, isBackground, isFirst: becomesFirst(state) });
+  if (result !== 'background' || !isBackground) return result === 'foreground' ? 'wait' : 0;
+  if (context.earlier.includes('lenientConnections')) return sendToBackground(context, state, 'wait');
+  state.job = { status: null, isLatest: true, awaited: null };
+  return 0;
 }
 
 /** Runs a command that allocates memory. The kernel kills that command, and the shell goes on. */

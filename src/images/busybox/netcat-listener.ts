@@ -8,7 +8,7 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import type { IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { type Leniency, readOptions } from '../../lib/text/getopt.ts';
-import { isLoopbackOnly } from '../servers/bind-address.ts';
+import { bindingOf } from '../servers/bind-address.ts';
 import { bad } from './command.ts';
 import { current, give, type ScriptState, write } from './script-state.ts';
 import type { Sinks } from './shell-state.ts';
@@ -72,7 +72,7 @@ export function listen(
   const background = current(state).background === true;
   const { address, ...listener } = settings;
   state.listeners = [...state.listeners, { ...listener, reply, sinks: state.sinks, background }];
-  context.sockets.listen(settings.port, settings.protocol, isLoopbackOnly(context, address));
+  context.sockets.listen(settings.port, settings.protocol, bindingOf(context, address));
   if (settings.verbose) write(context, state, 'stderr', `listening on [::]:${settings.port} ...\n`);
   return background ? 0 : 'wait';
 }

@@ -7,6 +7,7 @@ import { globPattern } from '../../lib/regex/glob.ts';
 import { TooCostlyError } from '../../lib/regex/pattern.ts';
 import { distributionOf } from '../catalogue/image-files.ts';
 import { noteIgnored } from './command.ts';
+import { becomesFirst } from './first-process.ts';
 import { notifyClient } from './script-client.ts';
 import { abandonCommand, leave, obeySignal } from './script-exits.ts';
 import { stopReading } from './script-input.ts';
@@ -118,7 +119,11 @@ function enterGroup(context: ProgramContext, state: ScriptState, group: Group): 
   }
   const kind = group.toPipe || group.fromPipe ? 'subshell' : 'block';
   const fields = { ...streams, tested, ...(slot !== undefined && { statusBefore: state.status }) };
-  if (group.kind !== 'loop') return pushFrame(context, state, group.kind === 'block' ? kind : 'subshell', code, fields);
+  if (group.kind === 'block') return pushFrame(context, state, kind, code, fields);
+  if (group.kind === 'subshell') {
+    const isFirst = slot === undefined && becomesFirst(state);
+    return pushFrame(context, state, 'subshell', code, { ...fields, isFirst, execsLast: true });
+  }
   pushFrame(context, state, kind, [], fields);
   pushFrame(context, state, 'loop', code, { words });
 }

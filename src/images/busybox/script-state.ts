@@ -5,6 +5,7 @@
 
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import type { Output } from './command.ts';
+import { execsLast } from './first-process.ts';
 import type { ZeroStream } from './memory-hog.ts';
 import type { Listener } from './netcat-listener.ts';
 import { isShell, optionsOfShell, type Reader, shellOptions } from './shell-builtins.ts';
@@ -58,7 +59,9 @@ export function initialState(context: ProgramContext, argv: readonly string[]): 
   const isInline = options.includes('c');
   const readsCommands = startsShell && !isInline && (operands.length === 0 || options.includes('s'));
   const code = isInline ? compileScript(context, options, text) : readsCommands ? [] : compileCommand(argv);
-  return Object.assign(initialShell(code, isInline && parameters.length > 0 ? parameters : [name], options), {
+  // A lone command or file has no shell around it.
+  const own = { isReplaced: !isInline && !readsCommands, execsLast: execsLast(options, text) };
+  return Object.assign(initialShell(code, isInline && parameters.length > 0 ? parameters : [name], options, own), {
     pending: [],
     background: null,
     listeners: [],

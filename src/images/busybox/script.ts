@@ -10,14 +10,15 @@
  */
 
 import { callResultOf, lookUpResultOf } from '../../engine/runtime/client-calls.ts';
-import { type Program, type ProgramContext, SERVER_EXITED } from '../../engine/runtime/program.ts';
+import { JOB_EXITED, type Program, type ProgramContext, SERVER_EXITED } from '../../engine/runtime/program.ts';
 import type { IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { findProgram, refusalOf } from '../catalogue/find-program.ts';
 import { distributionOf } from '../catalogue/image-files.ts';
 import { derived } from '../servers/derived-context.ts';
 import { receivedText, sendReply } from '../servers/raw-http.ts';
+import { trapsOfFirst } from './first-process.ts';
 import { listenerAt, stopListening } from './netcat-listener.ts';
-import { TIMEOUT } from './process-commands.ts';
+import { endJob, interruptWait, TIMEOUT } from './process-commands.ts';
 import { CLIENT, notifyClient } from './script-client.ts';
 import { abandonCommand } from './script-exits.ts';
 import { INPUT } from './script-input.ts';
@@ -69,6 +70,10 @@ export const script: Program<ScriptState> & { print: typeof write } = {
       state.status = Number(kind.slice(SERVER_EXITED.length));
       return run(context, state);
     }
+    if (kind.startsWith(JOB_EXITED)) {
+      const left = endJob(context, state, Number(kind.slice(JOB_EXITED.length)));
+      return left === 'wait' ? undefined : wakeAfter(context, state, left);
+    }
     if (!kind.startsWith(CLIENT)) return;
     notifyClient(context, state, (client, io, inner) => client.woke?.(io, inner, kind.slice(CLIENT.length)));
   },
@@ -84,9 +89,11 @@ export const script: Program<ScriptState> & { print: typeof write } = {
   request: acceptConnection,
   signal(context, state, signal) {
     const action = state.scope.traps[signal];
-    if (action === undefined) return false;
-    if (action === '') return true;
-    state.pending.push(action);
+    const own = context.earlier.includes('lenientConnections') ? action : trapsOfFirst(state)[signal];
+    // The trap of a script that this one has started does not count, and its own waits for that script's end.
+    if (own === undefined || own === '' || own !== action) return own !== undefined;
+    state.pending.push(own);
+    interruptWait(state, signal);
     // A signal interrupts `wait`, but not a running command.
     if (state.waiting) {
       state.wakes++;
@@ -119,6 +126,7 @@ function stopCommand(context: ProgramContext, state: ScriptState): void {
     own.done = true;
   }
   for (const listener of state.listeners) if (!listener.background) stopListening(context, state, listener);
+  interruptWait(state, 'INT');
   state.wakes++;
   state.waiting = false;
   state.reading = null;

@@ -9,6 +9,7 @@ import { quoteForReading } from '../../lib/text/quoting.ts';
 import { pathOfTool } from '../catalogue/find-program.ts';
 import { hasDash } from '../catalogue/known-base.ts';
 import { noteIgnored } from './command.ts';
+import { becomesFirst, execsLast } from './first-process.ts';
 import { readError, readFile } from './file-commands.ts';
 import { calculate, separators } from './shell-expansion.ts';
 import {
@@ -293,7 +294,8 @@ export function startShell(call: Call, name: string, stdin: string): void {
   const environment = variablesOf(childContext(context, state));
   const unset = [...variablesOf(context).keys()].map((variable) => [variable, null]);
   const parameters = isInline ? rest : operands;
-  pushFrame(context, state, 'subshell', compileScript(context, options, text), streams);
+  const own = { isFirst: becomesFirst(state), execsLast: execsLast(options, text) };
+  pushFrame(context, state, 'subshell', compileScript(context, options, text), { ...streams, ...own });
   state.scope = {
     variables: Object.fromEntries([...unset, ...environment]),
     exported: [...environment.keys()],

@@ -117,7 +117,8 @@ function failArithmetic(problem: ArithmeticProblem): never {
   throw new ShellError(messages[problem] ?? 'arithmetic syntax error');
 }
 
-/** Simplified: `$!` is this for every background command, and `$$` is 1 in every shell. */
+/** Simplified: `$!` is the first for a server and the second for any other background command, and `$$` is 1 in every shell. */
+export const JOB_PID = '8';
 export const BACKGROUND_PID = '7';
 
 function lookUp(context: ProgramContext, state: ShellState, name: string): string | null {
@@ -127,7 +128,7 @@ function lookUp(context: ProgramContext, state: ShellState, name: string): strin
   if (name === '#') return String(parameters.length - 1);
   if (name === '?') return String(state.status);
   if (name === '$') return '1';
-  if (name === '!') return BACKGROUND_PID;
+  if (name === '!') return state.job?.isLatest ? JOB_PID : BACKGROUND_PID;
   return name === '-' ? options : variableOf(context, state, name);
 }
 

@@ -43,6 +43,10 @@ export interface Frame extends Streams {
   words?: string[];
   /** For a subshell, the parent's scope and working directory. */
   parent?: { scope: Scope; folder: string };
+  /** For a subshell: it is the container's first process, its last command will replace it, and its current one has. */
+  isFirst?: boolean;
+  execsLast?: boolean;
+  isReplaced?: boolean;
   /** For a function, the caller's parameters and the variables that `local` hides. */
   caller?: { parameters: string[]; variables: Scope['variables'] };
   /** For a trap or a command substitution, the status to restore. */
@@ -68,6 +72,17 @@ export interface ShellState {
   prefix: string[];
   /** `set -e` applies to the current command. */
   checksStatus: boolean;
+  /** The server that it has started with `&`. */
+  job?: Job;
+}
+
+export interface Job {
+  /** Its exit code. Null while it runs. */
+  status: number | null;
+  /** No other command has gone to the background since, so `$!` names it. */
+  isLatest: boolean;
+  /** Set while `wait` waits for it, by its ID or as one of all. */
+  awaited: 'alone' | 'all' | null;
 }
 
 /** A failure that ends a non-interactive shell. */
@@ -78,9 +93,9 @@ const MAX_FRAMES = 200;
 
 const OWN_STREAMS: Streams = { stdout: 'stdout', stderr: 'stderr', input: null };
 
-export function initialShell(code: Instruction[], parameters: string[], options: string): ShellState {
+export function initialShell(code: Instruction[], parameters: string[], options: string, own: Partial<Frame>): ShellState {
   return {
-    frames: [{ ...OWN_STREAMS, kind: 'subshell', code, at: 0, buffers: {}, tested: false }],
+    frames: [{ ...OWN_STREAMS, kind: 'subshell', code, at: 0, buffers: {}, tested: false, isFirst: true, ...own }],
     scope: { variables: {}, exported: [], parameters, functions: {}, options, traps: {} },
     status: 0,
     substitutionStatus: 0,

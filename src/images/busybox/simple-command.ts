@@ -4,6 +4,7 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { clientNamed } from '../../lib/clients/catalogue.ts';
 import { noteIgnored } from './command.ts';
 import { dispatch } from './dispatch.ts';
+import { replaceShell } from './first-process.ts';
 import { begin } from './script-client.ts';
 import { leave } from './script-exits.ts';
 import type { ScriptState } from './script-state.ts';
@@ -56,6 +57,7 @@ export function execute(context: ProgramContext, state: ScriptState, instruction
   if (first === 'exec' && words.length > 1) {
     // The command replaces the shell, so nothing after it runs.
     state.scope.traps = {};
+    replaceShell(state);
     const frame = topFrame(state);
     Object.assign(frame, { code: [instruction, ...compileCommand(['exit'])], at: 1 });
   }

@@ -104,10 +104,10 @@ export function waitingProgram(catalogue: Catalogue): Program<WaitState> {
     addressed: (context, state) => within(context, state, (inner, own, its) => inner.addressed?.(own, its)),
     hungUp: (context, state, connection) =>
       within(context, state, (inner, own, its) => inner.hungUp?.(own, its, connection)),
-    signal(context, state, signal) {
+    signal(context, state, signal, target) {
       let isTaken = false;
       within(context, state, (inner, own, its) => {
-        isTaken = inner.signal(own, its, signal);
+        isTaken = inner.signal(own, its, signal, target);
       });
       return isTaken;
     },

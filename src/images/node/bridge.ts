@@ -139,7 +139,7 @@ export interface HostCalls {
   installed(name: string, folder: string): string | null;
 
   /** Returns false if the port is in use. */
-  listen(port: number, isLoopback: boolean, isIpv4Only?: boolean): boolean;
+  listen(port: number, address: string): boolean;
   unlisten(port: number): void;
   /** From now on, the messages for this port have `bytes`. */
   readBytes(port: number): void;

@@ -6,6 +6,8 @@ export interface NodeCommand extends Pick<Start, 'main' | 'args' | 'options'> {
   env: string[];
   /** The large modules that it imports, with the versions that are installed. */
   modules: Record<string, string>;
+  /** A stop signal does not get from npm to it, because a shell stays between them. Nor does Yarn wait for it. */
+  isShielded?: true;
 }
 
 /** A step of a process: a program to run, the words of npm, or its failure. */

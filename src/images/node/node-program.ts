@@ -77,7 +77,8 @@ export const node: Program<NodeState> = {
   input(context, state, text) {
     if (context.tty && text?.includes(CTRL_C)) {
       context.write('stdout', '^C');
-      return void signal(context, state, 'INT');
+      // A terminal signals all of its processes.
+      return void signalNode(context, state, 'INT');
     }
     const typed = context.tty && text !== null ? text.replaceAll('\r', '\n') : text;
     if (context.tty && typed) context.write('stdout', typed);
@@ -107,18 +108,30 @@ function receive(context: ProgramContext, state: NodeState, incoming: IncomingRe
 const isFirstProcess = ({ isChild, config }: ProgramContext, { parent }: NodeState): boolean =>
   !parent && !isChild && !config.init;
 
-/** npm passes on the two signals that stop a program. Simplified: it passes on the others too. */
+/** npm passes only SIGTERM and SIGINT on. A shell below it dies of the first, and ignores the second while it waits. */
 function signal(context: ProgramContext, state: NodeState, name: string): boolean {
+  if (state.parent !== 'npm' || context.earlier.includes('lenientConnections')) return signalNode(context, state, name);
+  if (name !== 'TERM' && name !== 'INT') return false;
+  if (!state.isShielded) return signalNode(context, state, name);
+  if (name === 'TERM') endNpm(context, state, name);
+  return true;
+}
+
+function signalNode(context: ProgramContext, state: NodeState, name: string): boolean {
   const number = fatalSignalNumber(name);
   noticeTimeouts(context, state, true);
   if (state.run?.listens.includes(`SIG${name}`)) deliver(context, state, { kind: 'signal', name: `SIG${name}` });
   else if (number === undefined || isFirstProcess(context, state)) return false;
   else if (state.parent !== 'npm') end(context, state, 128 + number);
-  else {
-    context.write('stderr', `npm error command failed\nnpm error signal SIG${name}\n`);
-    end(context, state, 1);
-  }
+  else endNpm(context, state, name);
   return true;
+}
+
+/** npm sends itself the signal that has ended its script. As the first process it survives that, and fails. */
+function endNpm(context: ProgramContext, state: NodeState, name: string): void {
+  const survives = isFirstProcess(context, { ...state, parent: null }) || context.earlier.includes('lenientConnections');
+  if (survives) context.write('stderr', `npm error command failed\nnpm error signal SIG${name}\n`);
+  end(context, state, survives ? 1 : 128 + fatalSignalNumber(name)!);
 }
 
 function hungUp(context: ProgramContext, state: NodeState, connection: number): void {
@@ -156,6 +169,7 @@ function nextStep(context: ProgramContext, state: NodeState): void {
   const modules = [...context.config.env, ...step.env].some((entry) => /^(DEBUG|NODE_DEBUG|USER)=/.test(entry))
     ? {}
     : step.modules;
+  state.isShielded = step.isShielded;
   state.run = newRun(`${state.steps.length}/`, machines().newMemory(modules));
   deliver(context, state, startEvent(context, step, isFirstProcess(context, state) ? 1 : CHILD_PID));
 }

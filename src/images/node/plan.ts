@@ -5,6 +5,7 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { StandInReason } from '../../protocol/stand-in-reason.ts';
 import { baseName } from '../catalogue/image-tools.ts';
+import { hasDash } from '../catalogue/known-base.ts';
 import { originOf } from '../catalogue/metadata.ts';
 import { PACKAGES } from './bridge.ts';
 import { type NodeCommand, nodeCommandOf, type Plan, type PlanStep, simpleCommandsOf } from './command-line.ts';
@@ -62,6 +63,8 @@ function stepsOf(
   const unknown = { is: 'command', command: argv.join(' ') } as const;
   if (depth > 0 && (name === 'cross-env' || /^\w+=/.test(path)))
     return stepsOf(place, args, name === 'cross-env' ? env : [...env, path], depth);
+  if (depth > 0 && path === 'exec' && args.length > 0 && !place.earlier.includes('lenientConnections'))
+    return stepsOf(place, args, env, depth);
   if (depth > 0 && name === 'echo') return [{ prints: `${args.join(' ')}\n` }];
   if (depth > 0 && name === 'exit' && /^\d+$/.test(args[0] ?? '')) return [{ fails: '', code: Number(args[0]) & 255 }];
   const npmError = name === 'npm' && unknownNpmCommand(args[0]);
@@ -86,7 +89,8 @@ function stepsOf(
       const mayBeOther = wanted !== 'start' && (YARN_COMMAND.test(wanted) || mayHavePackagePrograms(place));
       if (name === 'yarn' && mayBeOther) return unknown;
     }
-    return scriptSteps(place, wanted, passed, env, depth + 1);
+    const steps = scriptSteps(place, wanted, passed, env, depth + 1);
+    return name === 'yarn' && Array.isArray(steps) ? steps.map(shielded) : steps;
   }
   const isAbsent = !/^node(js)?$/.test(name) && lacksProgram(place, path, depth > 0);
   // The image's entry point puts `node` before a word that is no program.
@@ -151,11 +155,16 @@ function scriptSteps(
     for (const words of commands) {
       const more = stepsOf(place, words, env, depth);
       if (!Array.isArray(more)) return more;
-      if (steps.push(...more) > MOST_STEPS) return { is: 'command', command: script };
+      // npm hands the script to `sh -c`. See `busybox/first-process.ts`.
+      const replacesShell =
+        words.find((word) => !/^\w+=/.test(word)) === 'exec' || (words === commands.at(-1) && !hasDash(place));
+      if (steps.push(...(replacesShell ? more : more.map(shielded))) > MOST_STEPS) return { is: 'command', command: script };
     }
   }
   return steps;
 }
+
+const shielded = (step: PlanStep): PlanStep => ('main' in step ? { ...step, isShielded: true } : step);
 
 const failure = (...lines: string[]) => ({ fails: lines.map((line) => `npm error ${line}\n`).join(''), code: 1 });
 

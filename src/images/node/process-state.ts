@@ -71,6 +71,8 @@ export const newRun = (prefix: string, memory: Memory): Run => ({
 
 export interface NodeState extends Plan {
   run: Run | null;
+  /** As in the step that runs. */
+  isShielded?: true | undefined;
   /** Input that has come before the program listens for it. */
   input: (string | null)[];
 }

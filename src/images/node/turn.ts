@@ -7,7 +7,9 @@ import { milliseconds } from '../../engine/kernel/time.ts';
 import type { ContainerFiles } from '../../engine/runtime/container-files.ts';
 import { MountStalled } from '../../engine/runtime/mounts.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
+import { isIpv4 } from '../../lib/subnets.ts';
 import type { Micros } from '../../protocol/events.ts';
+import { bindingOf } from '../servers/bind-address.ts';
 import { gapSentence } from '../servers/gap-sentence.ts';
 import { unixMs } from '../servers/http-server.ts';
 import { notingPermissions } from '../servers/permission-note.ts';
@@ -137,12 +139,12 @@ export class Turn {
         return { cpus, release: KERNEL_VERSION, uptimeSeconds: context.now / 1e6, load: 0, ...memory };
       },
       interfaces: () => context.network.interfaces.map(({ name, address, mac }) => ({ name, address, mac })),
-      listen(port, isLoopback, isIpv4Only) {
+      listen(port, address) {
         machine.charge(INSTRUCTIONS.connect);
         const isTaken = context.network.listening?.some((one) => one.port === port && one.protocol === 'tcp');
         if (isTaken || run.ports.includes(port) || run.ports.length >= MOST_PORTS) return false;
         run.ports.push(port);
-        context.sockets.listen(port, 'tcp', isLoopback, isIpv4Only);
+        context.sockets.listen(port, 'tcp', { ...bindingOf(context, address), ...(isIpv4(address) && { isIpv4Only: true }) });
         return true;
       },
       unlisten(port) {

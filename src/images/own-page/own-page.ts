@@ -41,7 +41,7 @@ export const ownPage: Program<Site> = {
       );
     for (const line of site.log) context.log('stdout', line);
     context.servesOwnPage?.();
-    context.sockets.listen(port, 'tcp', isLoopback);
+    context.sockets.listen(port, 'tcp', isLoopback ? { addresses: ['127.0.0.1'] } : {});
     return site;
   },
   request(context, site, incoming) {

@@ -1,18 +1,51 @@
 /** Opens a server's port on the address that its settings name. */
+import { networkFile } from '../../engine/runtime/network-files.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
+import type { Binding } from '../../engine/runtime/sockets.ts';
+import { isIpv4 } from '../../lib/subnets.ts';
+import { addressInHosts } from '../../protocol/host-files.ts';
 
-/** Redis marks an optional address with a minus sign. */
-const LOOPBACK = /^(localhost|127(\.\d+){3}|\[?-?::1\]?)(:\d+)?$/i;
+const LOOPBACK = '127.0.0.1';
+const isIpv6 = (word: string): boolean => /^\[|:.*:/.test(word);
 
-/** Returns true if the list, divided by commas or blanks, has only loopback addresses. Each may have a port. */
-export function isLoopbackOnly({ earlier }: Pick<ProgramContext, 'earlier'>, addresses = ''): boolean {
-  const list = addresses.match(/[^\s,'"]+/g) ?? [];
-  return list.length > 0 && list.every((address) => LOOPBACK.test(address)) && !earlier.includes('standInCode');
+/** Opens a TCP port at the addresses of a list, as `bindingOf` reads it. */
+export function listenAt(context: ProgramContext, port: number, list: string | undefined): void {
+  context.sockets.listen(port, 'tcp', bindingOf(context, list));
 }
 
-/** Simplified: any address other than the loopback stands for all. */
-export function listenAt(context: ProgramContext, port: number, addresses: string | undefined): void {
-  context.sockets.listen(port, 'tcp', isLoopbackOnly(context, addresses));
+/** Opens each port of HAProxy's or Traefik's listeners once, at all the addresses that they name for it. */
+export function listenAsProxy(context: ProgramContext, listeners: readonly { address?: string; port: number }[]): void {
+  const isLenient = context.earlier.includes('lenientConnections');
+  for (const [port, own] of Map.groupBy(listeners, ({ port }) => port))
+    listenAt(context, port, isLenient ? '' : own.map(({ address }) => address || '*').join());
+}
+
+/**
+ * Reads a list of addresses, divided by commas or blanks. Each may have a port, or the minus sign by which Redis marks it as
+ * optional. Simplified: IPv6 counts as IPv4, and a name that is not in `/etc/hosts` stands for all addresses.
+ */
+export function bindingOf(context: ProgramContext, list = ''): Binding {
+  const words = list.match(/[^\s,'"]+/g) ?? [];
+  const isLenient = context.earlier.includes('lenientConnections');
+  const relevant = isLenient || words.every(isIpv6) ? words : words.filter((word) => !isIpv6(word));
+  const addresses = [...new Set(relevant.map((word) => addressOf(context, word.replace(/^-/, ''))))];
+  if (addresses.length === 0 || !addresses.every((one) => one !== null) || context.earlier.includes('standInCode')) return {};
+  const isLoopback = (address: string): boolean => address.startsWith('127.');
+  if (isLenient) return addresses.every(isLoopback) ? { addresses: [LOOPBACK] } : {};
+  const isOwn = (address: string): boolean =>
+    isLoopback(address) || context.network.interfaces.some((one) => one.address.startsWith(`${address}/`));
+  if (!addresses.some(isOwn))
+    context.log('stderr', `swarmscope: this container has no address ${addresses[0]}; a real server would fail to bind it`);
+  return { addresses };
+}
+
+/** Returns null for all addresses. */
+function addressOf(context: ProgramContext, word: string): string | null {
+  if (isIpv6(word)) return /^(::1|\[::1\](:\d+)?)$/.test(word) ? LOOPBACK : null;
+  const host = word.replace(/:\d+$/, '').toLowerCase();
+  if (host === 'localhost') return LOOPBACK;
+  if (isIpv4(host)) return host === '0.0.0.0' ? null : host;
+  return addressInHosts(networkFile(context, '/etc/hosts')!, host);
 }
 
 const BIND_OPTION = /^(--?(bind|listen)([-_](ip|addr|address))?|--ip|runserver)$/;

@@ -4,7 +4,7 @@ import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
 import { decoded } from '../../lib/percent-decoded.ts';
-import { isLoopbackOnly, listenAt } from './bind-address.ts';
+import { bindingOf } from './bind-address.ts';
 import { html, logDate, pathOf, sendResponse, served } from './http-server.ts';
 import { typeOf } from './web.ts';
 
@@ -24,9 +24,10 @@ export const fileServer: Program<{ root: string }> = {
     const args = argv.join(' ').replace(COMMAND, '');
     const port = Number(/ (\d+)(?= |$)/.exec(args.replace(OPTION, ''))?.[1] ?? DEFAULT_PORT);
     const bound = / (?:-b|--bind)[ =](\S+)/.exec(args)?.[1];
-    const address = isLoopbackOnly(context, bound) ? '127.0.0.1' : '0.0.0.0';
+    const binding = bindingOf(context, bound);
+    const [address = '0.0.0.0'] = binding.addresses ?? [];
     context.log('stdout', `Serving HTTP on ${address} port ${port} (http://${address}:${port}/) ...`);
-    listenAt(context, port, bound);
+    context.sockets.listen(port, 'tcp', binding);
     return { root: context.files.resolve(/ (?:-d|--directory)[ =](\S+)/.exec(args)?.[1] ?? '.') };
   },
   request(context, { root }, incoming) {

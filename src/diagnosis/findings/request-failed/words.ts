@@ -1,5 +1,6 @@
 /** The user-facing text for the finding that the user's request has failed. `figures` is the data from rule.ts. */
 
+import { listensElsewhere } from '../../../protocol/connection-view.ts';
 import { t } from '@lingui/core/macro';
 import type { FindingFigures, RequestEnd } from '../../../protocol/finding.ts';
 import { explainLoopback } from '../../words/findings/loopback-words.ts';
@@ -108,7 +109,7 @@ function statusText(status: number): string {
 function remedyOf(end: RequestEnd): Remedy {
   const { is } = end;
   if (is === 'name-unknown' && end.mismatch.meant) return explainMismatch(end.mismatch).remedy;
-  if (is === 'refused' && (end.refusal.is === 'loopback' || end.refusal.is === 'other-port'))
+  if (is === 'refused' && listensElsewhere(end.refusal))
     return explainMismatch({ of: 'address', refusal: end.refusal }).remedy;
   if (is === 'loopback') return explainLoopback(end.mismatch).remedy;
   return is === 'name-apart' || is === 'default-bridge'

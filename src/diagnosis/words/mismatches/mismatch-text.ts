@@ -100,6 +100,13 @@ function explainAddress(refusal: ContainerRefusal): Explanation {
       cause: t`The program listens only on 127.0.0.1, inside its container, and not on 0.0.0.0.`,
       remedy: t`Make the program listen on 0.0.0.0.`,
     };
+  if (refusal.is === 'other-address') {
+    const addresses = shortList(refusal.addresses);
+    return {
+      cause: t`The program listens only on ${addresses}, and the call went to another address of its container.`,
+      remedy: t`Make the program listen on 0.0.0.0.`,
+    };
+  }
   if (refusal.is !== 'other-port')
     return {
       cause:

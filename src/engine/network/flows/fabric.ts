@@ -295,6 +295,7 @@ export class Fabric {
     const sandbox = container === null ? null : (node.sandboxOf(container) ?? null);
     return resolveName(node, sandbox, name, {
       hosts: options.hosts ?? false,
+      earlier: this.kernel.earlier,
       outside: (outer) => this.machineNamed(outer)?.address ?? publicAddress(outer),
       rng: this.rng,
     });
@@ -893,8 +894,10 @@ export class Fabric {
   refusalBy(machine: string, container: string, port: number, protocol: Transport): ContainerRefusal {
     const { listening = [], startedAt, state, processes } = this.host.container(machine, container) ?? {};
     if (processes?.[0]?.isFinishing) return { is: 'idle' };
-    const ports = listening.filter((socket) => socket.protocol === protocol).map((socket) => socket.port);
-    if (ports.includes(port)) return { is: 'loopback' };
+    const sockets = listening.filter((socket) => socket.protocol === protocol);
+    const { addresses } = sockets.find((socket) => socket.port === port) ?? {};
+    if (addresses) return addresses.join() === '127.0.0.1' ? { is: 'loopback' } : { is: 'other-address', addresses };
+    const ports = sockets.map((socket) => socket.port);
     const isAssumed = ports.length > 0 && this.host.followsExpose(machine, container);
     if (ports.length > 0)
       return { is: 'other-port', port, listening: ports, ...(isAssumed && { followsExpose: true }) };

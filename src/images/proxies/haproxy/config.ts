@@ -23,6 +23,8 @@ export interface Section {
 }
 
 export interface Listener {
+  /** As written, with its port. */
+  readonly address: string;
   readonly port: number;
   readonly frontend: Section;
   readonly certificate: string | null;
@@ -263,10 +265,8 @@ function checkReferences(
       leaveOut(address);
       continue;
     }
-    if (/^(?!0\.0\.0\.0:|\w+@)\w/.test(address) && address.includes(':'))
-      config.warnings.push(notModelled(`the address of 'bind ${address}' in ${place}`));
     if (port > 0 && port < 65_536)
-      listeners.push({ port, frontend: section, certificate: words.includes('ssl') ? chainOf(pem) : null });
+      listeners.push({ address, port, frontend: section, certificate: words.includes('ssl') ? chainOf(pem) : null });
     else errors.push(`parsing ${place} : 'bind' : missing port number: '${address}'`);
   }
 }

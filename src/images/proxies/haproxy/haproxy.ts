@@ -1,4 +1,5 @@
 /** The `haproxy` executable: its options, loading and reloading, and its timers. Source: its management guide. */
+import { listenAsProxy } from '../../servers/bind-address.ts';
 import { seconds } from '../../../engine/kernel/time.ts';
 import type { Program, ProgramContext } from '../../../engine/runtime/program.ts';
 import { isIpv4 } from '../../../lib/subnets.ts';
@@ -159,7 +160,7 @@ function finishLoading(context: ProgramContext, state: HaproxyState): void {
     return context.exit(0);
   }
   for (const { port } of state.config.listeners) context.sockets.unlisten(port);
-  for (const port of new Set(config.listeners.map((listener) => listener.port))) context.sockets.listen(port);
+  listenAsProxy(context, config.listeners);
   Object.assign(state, { config, servers, stuck: {}, generation: state.generation + 1 });
   logLine(context, 'NOTICE', 'Loading success.');
   // The first health checks start a millisecond apart.

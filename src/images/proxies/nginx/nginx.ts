@@ -197,7 +197,7 @@ function finishLoading(context: ProgramContext, state: NginxState): void {
     );
   if (purpose.kind === 'signal') {
     logLine(context, 'notice', 'signal process started');
-    context.signalMain(purpose.signal);
+    context.signalMain(purpose.signal, 'server');
     return context.exit(0);
   }
   const unwritable = readOnlyError(context, config.main);

@@ -25,6 +25,8 @@ import { below, isOn, listOf, type Settings } from './settings.ts';
 
 export interface EntryPoint {
   readonly name: string;
+  /** Empty or absent: all addresses. */
+  readonly address?: string;
   readonly port: number;
 }
 

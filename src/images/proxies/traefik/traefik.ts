@@ -1,4 +1,5 @@
 /** The `traefik` executable, versions 2 and 3: its static configuration, and the polling of its providers. */
+import { listenAsProxy } from '../../servers/bind-address.ts';
 import { seconds } from '../../../engine/kernel/time.ts';
 import type { Program, ProgramContext } from '../../../engine/runtime/program.ts';
 import { httpGet } from '../../../engine/runtime/sockets.ts';
@@ -29,9 +30,9 @@ const DISCOVER = 'discover';
 const MODELLED =
   /^(configfile|core\.defaultrulesyntax|accesslog|api(\.(insecure|dashboard))?|ping(\.entrypoint)?|(http|tls)\..*|entrypoints\.[^.]+\.(address|http\.(tls|middlewares|redirections\.entrypoint\.(to|scheme|permanent)))|providers\.file\.(filename|directory|watch)|providers\.(docker|swarm)(\.(endpoint|swarmmode|exposedbydefault|network|constraints|defaultrule|domain|watch|(swarmmode)?refreshseconds))?)$/;
 
-/** Matches a `key=value` that has no effect here: the dashboard or watching turned off, UDP, or one bound address. */
+/** Matches a `key=value` that has no effect here: the dashboard or watching turned off, or UDP. */
 const IGNORED_VALUES =
-  /^((api\.dashboard|providers\.\w+\.watch)=false$|entrypoints\.[^.]+\.address=(.*\/udp$|(?!:|0\.0\.0\.0:|\[::\]:)))/;
+  /^((api\.dashboard|providers\.\w+\.watch)=false$|entrypoints\.[^.]+\.address=.*\/udp$)/;
 
 export const traefik: Program<TraefikState> = {
   name: 'traefik',
@@ -84,7 +85,7 @@ export const traefik: Program<TraefikState> = {
       if (isOn(settings, 'providers.docker') && !isOn(settings, 'providers.docker.swarmmode'))
         ignored.push('the Docker provider, which reads the labels of containers and not those of services,');
       for (const what of ignored) log(context, 'WRN', notModelled(what));
-      for (const port of new Set(proxy.entryPoints.map((entryPoint) => entryPoint.port))) context.sockets.listen(port);
+      listenAsProxy(context, proxy.entryPoints);
       poll(context, proxy);
     }
     return proxy;
@@ -137,7 +138,7 @@ function quit(context: ProgramContext, text: string): void {
 function entryPointsOf(settings: Settings): EntryPoint[] {
   const all = tables(settings, 'entrypoints')
     .filter(([, { address }]) => !address?.endsWith('/udp'))
-    .map(([name, { address = '' }]) => ({ name, port: endpointOf(address.replace('/tcp', ''), 80).port }));
+    .map(([name, { address = '' }]) => { const { host, port } = endpointOf(address.replace('/tcp', ''), 80); return { name, address: host, port }; });
   if (all.length === 0) all.push({ name: 'http', port: 80 });
   const needsOwn = isOn(settings, 'api.insecure') || (isOn(settings, 'ping') && !settings['ping.entrypoint']);
   if (needsOwn && !all.some(({ name }) => name === OWN_ENTRY_POINT)) all.push({ name: OWN_ENTRY_POINT, port: 8080 });
