@@ -762,6 +762,7 @@ export class Cluster {
       followsExpose: (name, id) => this.library.followsExpose(at(name).runtime.state.containers.get(id)!),
       cpu: (name) => at(name).runtime.cpu,
       keepAliveOf: (name, id) => at(name).runtime.keepAliveOf(id),
+      isBacklogFull: (name, id, port) => at(name).runtime.isBacklogFull(id, port),
       hostProcess: (name, port, protocol) => hostProcess(at(name), port, protocol),
       updatingReplicas: (id) => {
         // This runs for every request, and `referenceManager` would visit every machine.

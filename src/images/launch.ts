@@ -127,7 +127,14 @@ export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): 
     { words, env, isFirst }: Omit<Launch, 'isBackground'>,
     mode: Server['mode'],
   ): void => {
-    const server: Server = { name: program.name, state: null, env, mode, isFirst: isFirst && mode !== 'background', ports: [] };
+    const server: Server = {
+      name: program.name,
+      state: null,
+      env,
+      mode,
+      isFirst: isFirst && mode !== 'background',
+      ports: [],
+    };
     const before = { server: launcher.server, started: launcher.started };
     launcher.started++;
     launcher.server = server;
@@ -199,7 +206,8 @@ export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): 
         signal(name) {
           const { server } = launcher;
           if (isMain && name !== 'KILL') context.signalMain(name, 'server');
-          else if (server) signalChild(name)(programNamed(server.name), serverContext(context, launcher, server), server.state);
+          else if (server)
+            signalChild(name)(programNamed(server.name), serverContext(context, launcher, server), server.state);
         },
       },
       get files() {
@@ -213,7 +221,13 @@ export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): 
         const { skipped } = launcher;
         if (launcher.missedFile && code !== 0) {
           const words = context.config.command.flatMap((text) => text.split(/\s+/));
-          return startServer(context, launcher, standIn as Program, { words, env: context.config.env, isFirst: true }, 'last');
+          return startServer(
+            context,
+            launcher,
+            standIn as Program,
+            { words, env: context.config.env, isFirst: true },
+            'last',
+          );
         }
         // If a script ends with a skipped command, as in `migrate && ./server`, a stand-in plays that command.
         const isServer =
@@ -274,6 +288,8 @@ export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): 
     },
     request: (context, state, incoming) =>
       (state.launcher.server ? inServer : inShell)(context, state, (p, c, s) => p.request?.(c, s, incoming)),
+    isBacklogFull: ({ launcher: { server } }) =>
+      Boolean(server && programNamed(server.name).isBacklogFull?.(server.state)),
     release: ({ launcher: { server } }) => void (server && programNamed(server.name).release?.(server.state)),
     addressed: (context, state) => inServer(context, state, (p, c, s) => p.addressed?.(c, s)),
     hungUp: (context, state, connection) =>
@@ -328,7 +344,10 @@ export function serverIn({ processes: [main] }: Container): ProcessState['progra
 }
 
 export function hasShellInFront({ processes: [main] }: Container): boolean {
-  return main?.program.name === MAIN_SHELL && (main.program.state as LauncherState | null)?.launcher.server?.isFirst === false;
+  return (
+    main?.program.name === MAIN_SHELL &&
+    (main.program.state as LauncherState | null)?.launcher.server?.isFirst === false
+  );
 }
 
 export function runsStandIn(container: Container): boolean {

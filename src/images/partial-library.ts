@@ -24,7 +24,17 @@ import { excusesCheck, noteOnCheck } from './excused-checks.ts';
 import { addressFacts } from './inference/address-facts.ts';
 import { inferWiring } from './inference/infer-wiring.ts';
 import { isRegistryImage } from './kinds/image-kind.ts';
-import { hasShellInFront, heldBy, lockOf, MAIN_SHELL, ownPageOf, recordsOf, runsOwnCode, runsServer, runsStandIn } from './launch.ts';
+import {
+  hasShellInFront,
+  heldBy,
+  lockOf,
+  MAIN_SHELL,
+  ownPageOf,
+  recordsOf,
+  runsOwnCode,
+  runsServer,
+  runsStandIn,
+} from './launch.ts';
 import { loadedBuilder, programNamed, unreplicatedData } from './program-registry.ts';
 import { programFor, startsNodePrompt } from './programs.ts';
 import { definedFailures, definesFailures } from './servers/defined-failures.ts';

@@ -1,7 +1,7 @@
 /** Finds the failed outgoing calls that may explain why a service's task exited, for rules such as `crash-loop`. */
 
-import { listensElsewhere } from '../../protocol/connection-view.ts';
 import type { ConnectionView, FailureRun } from '../../protocol/connection-view.ts';
+import { listensElsewhere } from '../../protocol/connection-view.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Unreached } from '../../protocol/finding.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';

@@ -3,8 +3,8 @@
  * a series of failures of one kind on one connection. `found` has the findings of the rules that have run so far.
  */
 
-import { listensElsewhere } from '../../protocol/connection-view.ts';
 import type { FailureRun } from '../../protocol/connection-view.ts';
+import { listensElsewhere } from '../../protocol/connection-view.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
 import type { ContainerView, ServiceView } from '../../protocol/snapshot.ts';

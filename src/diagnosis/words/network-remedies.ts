@@ -21,6 +21,7 @@ export function dropRemedy(detail: DropDetail | undefined): string[] {
 export function idleRemedy(service: string): string[] {
   return [
     t`The load balancer, IPVS, forgets an idle connection without telling either end.`,
+    t`Keepalives are sent only if the program turns them on, as \`keepAlive: true\` does in \`pg\`.`,
     t`Send TCP keepalives sooner by updating the calling service with \`--sysctl-add net.ipv4.tcp_keepalive_time=600\`, or bypass the virtual IP of ${service} with \`--endpoint-mode dnsrr\`.`,
   ];
 }

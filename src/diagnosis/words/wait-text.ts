@@ -161,7 +161,9 @@ function stopText(
     symptom: isRemoved
       ? t`The removed task ${container} on ${node} has not exited on ${signal}.`
       : t`${container} on ${node} has not exited on ${signal}.`,
-    advice: hasShellInFront ? t`The signal went to the shell that started the program, and a shell does not pass it on by itself. Write \`exec\` before the command that starts the program.` : t`The program may still be finishing. Process 1 of a container ignores a signal that it has no handler for. Add a handler, or use \`--init\`. If the program does get the signal, it may expect another \`--stop-signal\`.`,
+    advice: hasShellInFront
+      ? t`The signal went to the shell that started the program, and a shell does not pass it on by itself. Write \`exec\` before the command that starts the program.`
+      : t`The program may still be finishing. Process 1 of a container ignores a signal that it has no handler for. Add a handler, or use \`--init\`. If the program does get the signal, it may expect another \`--stop-signal\`.`,
   };
 }
 

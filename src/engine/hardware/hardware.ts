@@ -440,8 +440,15 @@ export class Hardware {
   }
 
   /** Why a message would not get through right now, or null. */
-  blocked(from: string, to: string, port: number, protocol: 'tcp' | 'udp', routed?: Routed): LinkFailure | null {
-    const marks = routed ? { routed } : NO_MARKS;
+  blocked(
+    from: string,
+    to: string,
+    port: number,
+    protocol: 'tcp' | 'udp',
+    routed?: Routed,
+    ipsec?: true,
+  ): LinkFailure | null {
+    const marks = routed || ipsec ? { routed, ipsec } : NO_MARKS;
     return obstacle(this.machine(from), this.link(from, to), this.machine(to), port, protocol, marks);
   }
 

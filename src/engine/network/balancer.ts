@@ -15,13 +15,19 @@ import type { Destination, NodeNetworkState, PortMapping, VirtualService } from 
 
 /** IPVS forgets a TCP connection that has been silent for this long. */
 export const IDLE_SECONDS = 900;
-/** The default of Linux. */
-const KEEPALIVE_SECONDS = 7200;
+/** The defaults of Linux. */
+const KEEPALIVE = { time: 7200, intvl: 75, probes: 9 };
+
+/** Returns a container's `net.ipv4.tcp_keepalive_*`. Times are in seconds. */
+export function tcpSetting({ carried }: Pick<ContainerConfig, 'carried'>, name: keyof typeof KEEPALIVE): number {
+  const sysctls = carried?.Sysctls as Readonly<Record<string, string>> | undefined;
+  const value = Number(sysctls?.[`net.ipv4.tcp_keepalive_${name}`]);
+  return value >= 1 ? value : KEEPALIVE[name];
+}
 
 /** Returns true if a container's keepalive probes come before IPVS forgets a connection. */
-export function keepsConnectionsAlive({ carried }: Pick<ContainerConfig, 'carried'>): boolean {
-  const sysctls = carried?.Sysctls as Readonly<Record<string, string>> | undefined;
-  return Number(sysctls?.['net.ipv4.tcp_keepalive_time'] ?? KEEPALIVE_SECONDS) < IDLE_SECONDS;
+export function keepsConnectionsAlive(config: Pick<ContainerConfig, 'carried'>): boolean {
+  return tcpSetting(config, 'time') < IDLE_SECONDS;
 }
 
 /** Applies an added, changed or removed (`record` is null) row of the endpoint table. */

@@ -82,6 +82,10 @@ function socketsOf(
       if (isClient && side !== 'server') fabric.close(connection);
       else fabric.hangUp(connection);
     },
+    keepAlive: (connection, probes, side) => {
+      const flow = fabric.state.flows.get(connection);
+      if (flow) fabric.keepAlive.set(flow, side, probes);
+    },
     isOpen: (connection) => fabric.state.flows.has(connection),
     connect: (token, target, request, options: ConnectOptions = {}) =>
       fabric.open({

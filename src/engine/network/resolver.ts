@@ -70,13 +70,20 @@ export function addressInHostsOf(disk: Pick<RuntimeState, 'bound'>, name: string
   return addressInHosts(disk.bound[HOSTS_FILE]?.['/']?.text ?? '', name);
 }
 
-function hostsFile(node: NodeNetwork, sandbox: Sandbox | null, key: string, earlier: EarlierRules = []): string | string[] | null {
+function hostsFile(
+  node: NodeNetwork,
+  sandbox: Sandbox | null,
+  key: string,
+  earlier: EarlierRules = [],
+): string | string[] | null {
   if (key === 'localhost') return '127.0.0.1';
   const extra = sandbox?.extraHosts?.filter((entry) => entry.name.toLowerCase() === key && isIpv4(entry.address));
   if (extra?.length) return extra.map(({ address }) => address);
   if (!sandbox || sandbox.host) return key === node.machine.toLowerCase() ? node.address : null;
   if (key !== sandbox.hostname.toLowerCase()) return null;
-  const named = sandbox.interfaces.find(({ networkName }) => isInHostsFile(networkName) || earlier.includes('lenientConnections'));
+  const named = sandbox.interfaces.find(
+    ({ networkName }) => isInHostsFile(networkName) || earlier.includes('lenientConnections'),
+  );
   return (named ?? sandbox.interfaces[0])?.address ?? '127.0.0.1';
 }
 

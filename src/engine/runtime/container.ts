@@ -3,12 +3,12 @@
  * Names follow Docker's container states and `moby: daemon/container`.
  */
 
-import type { Binding } from './sockets.ts';
 import type * as api from '../../docker/engine-api.ts';
 import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { FileNode, FileTree, MountedFile } from './container-files.ts';
 import type { ProcessMessage } from './program.ts';
+import type { Binding } from './sockets.ts';
 
 export type ContainerStateName = 'created' | 'running' | 'paused' | 'restarting' | 'removing' | 'exited' | 'dead';
 

@@ -127,7 +127,8 @@ export class ProcessContext implements ProgramContext {
 
   readonly stall = (error: Error): Micros => this.runner.stall(this.container, this.process, error);
 
-  readonly signalMain: ProgramContext['signalMain'] = (signal, target) => this.runner.signal(this.container, signal, target);
+  readonly signalMain: ProgramContext['signalMain'] = (signal, target) =>
+    this.runner.signal(this.container, signal, target);
 
   get sockets(): Sockets {
     return (this.ownSockets ??= socketsOf(this.container, this.process, this.runner));
@@ -235,6 +236,7 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
     push: sockets.push,
     write: sockets.write,
     end: sockets.end,
+    keepAlive: sockets.keepAlive,
     isOpen: sockets.isOpen,
     hangUp: (connection, side) => {
       process.connections = process.connections.filter((one) => one !== connection);

@@ -93,6 +93,9 @@ export class Processes {
     if (!container) return;
     if (container.state === 'paused') {
       container.heldMessages = [...(container.heldMessages ?? []), message];
+      // The kernel completes a stream's handshake without the program.
+      if (message.kind === 'request' && message.incoming.request.connectOnly)
+        this.network.sockets(container).write(message.incoming.connection, '');
       return;
     }
     if (message.kind === 'request') {

@@ -184,6 +184,8 @@ export interface Program<State = unknown> {
   routes?(state: State): ProxyRoute[] | undefined;
   /** Lists the addresses that a proxy's configuration forwards to. */
   upstreams?(state: State): Upstream[] | undefined;
+  /** Returns true while it is so far behind that a new connection has to try again. */
+  isBacklogFull?(state: State): boolean;
   /** Frees what it keeps outside its state, which is not used again. This only saves time and memory. */
   release?(state: State): void;
   timer?(context: ProgramContext, state: State, kind: string): void;

@@ -444,6 +444,13 @@ export class Runtime {
     return container && this.library.keepAliveOf(container, this.images.ofContainer(container));
   }
 
+  isBacklogFull(id: string, port: number): boolean {
+    const { listening, processes } = this.state.containers.get(id)!;
+    const owner = listening.find((socket) => socket.port === port)?.process;
+    const { program } = processes.find(({ number }) => number === owner) ?? {};
+    return Boolean(program?.state && this.library.programNamed(program.name).isBacklogFull?.(program.state));
+  }
+
   /** Cancels a start in progress. */
   private giveUpStart(container: Container): void {
     container.run++;

@@ -137,12 +137,23 @@ export interface LoginRefusal {
   readonly keptIn?: string | undefined;
 }
 
+/** TCP's keep-alive. What is absent comes from the container's `net.ipv4.tcp_keepalive_*`. */
+export interface Probes {
+  /** The silence before the first probe. */
+  readonly idle?: Micros;
+  readonly interval?: Micros;
+  /** How many may be lost before the connection has timed out. */
+  readonly count?: number;
+}
+
 /** The settings of a listening socket. */
 export interface Binding {
   /** It answers only at these. Absent: at all. */
   readonly addresses?: readonly string[];
   /** It would refuse `::1`. */
   readonly isIpv4Only?: true;
+  /** The streams that it accepts inherit this. */
+  readonly keepAlive?: Probes;
 }
 
 /** The sockets that a program has: part of its context. */
@@ -166,6 +177,8 @@ export interface Sockets {
   end(connection: number): void;
   /** Ends a connection, from either side. A container that is connected to itself acts as the client, unless it says so. */
   hangUp(connection: number, side?: 'server'): void;
+  /** Turns the probes of this end of a stream on, or with null, off. */
+  keepAlive?(connection: number, probes: Probes | null, side: 'client' | 'server'): void;
   /** Returns false once a connection has ended. `hungUp` does not report a client's timeout unless it was held. */
   isOpen?(connection: number): boolean;
   /** Opens a connection, sends a request and returns the connection. The result goes to `answer(token, result)`. */

@@ -9,8 +9,8 @@ import { quoteForReading } from '../../lib/text/quoting.ts';
 import { pathOfTool } from '../catalogue/find-program.ts';
 import { hasDash } from '../catalogue/known-base.ts';
 import { noteIgnored } from './command.ts';
-import { becomesFirst, execsLast } from './first-process.ts';
 import { readError, readFile } from './file-commands.ts';
+import { becomesFirst, execsLast } from './first-process.ts';
 import { calculate, separators } from './shell-expansion.ts';
 import {
   childContext,

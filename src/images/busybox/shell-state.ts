@@ -93,7 +93,12 @@ const MAX_FRAMES = 200;
 
 const OWN_STREAMS: Streams = { stdout: 'stdout', stderr: 'stderr', input: null };
 
-export function initialShell(code: Instruction[], parameters: string[], options: string, own: Partial<Frame>): ShellState {
+export function initialShell(
+  code: Instruction[],
+  parameters: string[],
+  options: string,
+  own: Partial<Frame>,
+): ShellState {
   return {
     frames: [{ ...OWN_STREAMS, kind: 'subshell', code, at: 0, buffers: {}, tested: false, isFirst: true, ...own }],
     scope: { variables: {}, exported: [], parameters, functions: {}, options, traps: {} },

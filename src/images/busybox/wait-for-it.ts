@@ -100,6 +100,7 @@ export function waitingProgram(catalogue: Catalogue): Program<WaitState> {
       within(context, state, (inner, own, its) => inner.chunk?.(own, its, token, body)),
     closed: (context, state, token) => within(context, state, (inner, own, its) => inner.closed?.(own, its, token)),
     input: (context, state, text) => within(context, state, (inner, own, its) => deliverInput(inner, own, its, text)),
+    isBacklogFull: ({ inner }) => catalogue.named(inner.name).isBacklogFull?.(inner.state) ?? false,
     release: ({ inner }) => catalogue.named(inner.name).release?.(inner.state),
     addressed: (context, state) => within(context, state, (inner, own, its) => inner.addressed?.(own, its)),
     hungUp: (context, state, connection) =>

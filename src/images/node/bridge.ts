@@ -91,6 +91,13 @@ export type Message = Pick<CallRequest, 'protocol' | 'method' | 'path' | 'host' 
 /** `status` is 0 in a text protocol. Several values of one header are separated by a newline. On a stream, `body` has bytes. */
 export type Reply = Pick<CallAnswer, 'status' | 'headers' | 'body'>;
 
+/** Times are in seconds. What is absent comes from the system. */
+export interface ProbeSettings {
+  idle?: number;
+  interval?: number;
+  count?: number;
+}
+
 export interface ConnectSettings {
   /** Keeps the connection after the answer, for `send` and for what the server pushes. */
   hold?: boolean;
@@ -164,6 +171,8 @@ export interface HostCalls {
   writeOut(id: number, bytes: Bytes): void;
   /** Sends a FIN after those bytes. `closed` follows. */
   end(id: number): void;
+  /** Turns TCP's keep-alive on, or with null, off. `id` is a stream's own, or for a server that of its `request`. */
+  keepAlive(id: number, side: 'client' | 'server', probes: ProbeSettings | null): void;
   /** Ends or aborts a connection. Nothing more comes for it. */
   close(id: number): void;
   /** Resolves a name. One `resolved` follows. */

@@ -3,6 +3,7 @@ import { milliseconds } from '../../engine/kernel/time.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import type { FlowResult } from '../../engine/runtime/sockets.ts';
 import { unixMs } from '../servers/http-server.ts';
+import { probesOf } from '../servers/probes.ts';
 import type { GuestEvent, Message } from './bridge.ts';
 import type { Effect, Run } from './process-state.ts';
 import { flush, streamAnswered, writeBack } from './streams.ts';
@@ -71,6 +72,12 @@ export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effe
       if (!own?.stream) return;
       own.stream.isEnding = true;
       return flush(context, run, id);
+    case 'keepAlive': {
+      const [, , side, settings] = effect;
+      const connection = side === 'client' ? own?.connection : id in run.served ? id : undefined;
+      if (connection !== undefined) sockets.keepAlive?.(connection, settings && probesOf(settings), side);
+      return;
+    }
     case 'close':
       run.unsent -= own?.stream?.unsent.length ?? 0;
       if (own) sockets.hangUp(own.connection);

@@ -27,7 +27,7 @@ const STARTUP = milliseconds(40);
 /** Node.js needs this much besides its heap. */
 const OWN_BYTES = 12 * 2 ** 20;
 /** Node's default backlog, for the requests that wait for a busy program. */
-const MOST_WAITING = 511;
+const BACKLOG = 511;
 const CHILD_PID = 18;
 
 export const node: Program<NodeState> = {
@@ -86,6 +86,7 @@ export const node: Program<NodeState> = {
     passInput(context, state);
   },
   signal,
+  isBacklogFull: ({ run }) => (run?.waiting?.events.filter(({ kind }) => kind === 'request').length ?? 0) >= BACKLOG,
   release: ({ run }) => void (run && release(run)),
 };
 
@@ -94,9 +95,9 @@ function receive(context: ProgramContext, state: NodeState, incoming: IncomingRe
   const { run } = state;
   const { connection, port, peer, hold, request } = incoming;
   const { protocol, method, path, host, headers, body } = request;
+  const isDropped = context.earlier.includes('lenientConnections') && (run?.waiting?.events.length ?? 0) >= BACKLOG;
   // A server without TLS drops a client that begins a handshake.
-  if (!run || request.tls || (run.waiting?.events.length ?? 0) >= MOST_WAITING)
-    return context.sockets.hangUp(connection, 'server');
+  if (!run || request.tls || isDropped) return context.sockets.hangUp(connection, 'server');
   run.served[connection] = hold;
   if (request.bytes === undefined) run.awaited[connection] = protocol;
   const message: Message = { protocol, method, path, host, headers, body };
@@ -129,7 +130,8 @@ function signalNode(context: ProgramContext, state: NodeState, name: string): bo
 
 /** npm sends itself the signal that has ended its script. As the first process it survives that, and fails. */
 function endNpm(context: ProgramContext, state: NodeState, name: string): void {
-  const survives = isFirstProcess(context, { ...state, parent: null }) || context.earlier.includes('lenientConnections');
+  const survives =
+    isFirstProcess(context, { ...state, parent: null }) || context.earlier.includes('lenientConnections');
   if (survives) context.write('stderr', `npm error command failed\nnpm error signal SIG${name}\n`);
   end(context, state, survives ? 1 : 128 + fatalSignalNumber(name)!);
 }

@@ -158,7 +158,8 @@ function scriptSteps(
       // npm hands the script to `sh -c`. See `busybox/first-process.ts`.
       const replacesShell =
         words.find((word) => !/^\w+=/.test(word)) === 'exec' || (words === commands.at(-1) && !hasDash(place));
-      if (steps.push(...(replacesShell ? more : more.map(shielded))) > MOST_STEPS) return { is: 'command', command: script };
+      if (steps.push(...(replacesShell ? more : more.map(shielded))) > MOST_STEPS)
+        return { is: 'command', command: script };
     }
   }
   return steps;

@@ -5,7 +5,17 @@ import type { Plan } from './command-line.ts';
 import type { Memory } from './machine/machine-pool.ts';
 
 type Noticed =
-  'respond' | 'writeBack' | 'hangUp' | 'connect' | 'send' | 'writeOut' | 'end' | 'close' | 'lookUp' | 'exit';
+  | 'respond'
+  | 'writeBack'
+  | 'hangUp'
+  | 'connect'
+  | 'send'
+  | 'writeOut'
+  | 'end'
+  | 'keepAlive'
+  | 'close'
+  | 'lookUp'
+  | 'exit';
 
 /** A call that others can notice. It is made when the computation before it has had its time. */
 export type Effect = { [Name in Noticed]: [Name, ...Parameters<HostCalls[Name]>] }[Noticed];

@@ -144,7 +144,10 @@ export class Turn {
         const isTaken = context.network.listening?.some((one) => one.port === port && one.protocol === 'tcp');
         if (isTaken || run.ports.includes(port) || run.ports.length >= MOST_PORTS) return false;
         run.ports.push(port);
-        context.sockets.listen(port, 'tcp', { ...bindingOf(context, address), ...(isIpv4(address) && { isIpv4Only: true }) });
+        context.sockets.listen(port, 'tcp', {
+          ...bindingOf(context, address),
+          ...(isIpv4(address) && { isIpv4Only: true }),
+        });
         return true;
       },
       unlisten(port) {
@@ -158,6 +161,7 @@ export class Turn {
       writeBack: (...args) => this.writeBytes(['writeBack', ...args]),
       writeOut: (...args) => this.writeBytes(['writeOut', ...args]),
       end: (...args) => effect(['end', ...args]),
+      keepAlive: (...args) => effect(['keepAlive', ...args]),
       hangUp: (...args) => effect(['hangUp', ...args]),
       connect: (...args) => effect(['connect', ...args], INSTRUCTIONS.connect),
       send: (...args) => effect(['send', ...args]),

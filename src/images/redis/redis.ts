@@ -11,7 +11,7 @@ import { receiveBytes, receiveText, serveBlocked } from './connections.ts';
 import { dropExpired } from './keyspace.ts';
 import { load, persist, saveAtShutdown, saveIfDue } from './persistence.ts';
 import { noteEmpty } from './queue-meter.ts';
-import { ignoredIn, isInGroup, NEWEST, settingsOf } from './settings.ts';
+import { ignoredIn, isInGroup, keepAliveIn, NEWEST, settingsOf } from './settings.ts';
 
 const stopped = (): RedisState => ({
   settings: {},
@@ -48,7 +48,7 @@ export const redis: Program<RedisState> = {
     noteOptions(context, ignoredIn(settings));
     context.log('stdout', `1:M # Redis version=${version}, bits=64, just started`);
     context.log('stdout', '1:M * Ready to accept connections tcp');
-    listenAt(context, Number(settings.port), settings.bind);
+    listenAt(context, Number(settings.port), settings.bind, keepAliveIn(settings));
     return { ...saved, blocked: [], clients: new Map() };
   },
   request(context, state, incoming) {

@@ -1,5 +1,7 @@
 /** Redis's settings. */
+import { seconds } from '../../engine/kernel/time.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
+import type { Probes } from '../../engine/runtime/sockets.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 
 /** From its configuration file and flags, by name. */
@@ -13,10 +15,16 @@ const DEFAULT_SAVE = '3600 1 300 100 60 10000';
 const PERSISTENCE = ['save', 'appendonly', 'appendfilename', 'appenddirname', 'dir', 'dbfilename'];
 /** The settings that make it part of a group of servers. */
 const GROUP_SETTINGS = ['replicaof', 'slaveof', 'sentinel', 'cluster-enabled'];
-const SIMULATED = ['port', 'bind', 'requirepass', ...PERSISTENCE, ...GROUP_SETTINGS];
+const SIMULATED = ['port', 'bind', 'tcp-keepalive', 'requirepass', ...PERSISTENCE, ...GROUP_SETTINGS];
 
 export const isInGroup = (settings: Settings): boolean =>
   GROUP_SETTINGS.some((name) => (settings[name] ?? 'no') !== 'no');
+
+/** Returns how it probes its idle clients, if it does. Source: `redis: src/anet.c anetKeepAlive`. */
+export function keepAliveIn(settings: Settings): Probes | undefined {
+  const idle = Number(settings['tcp-keepalive'] ?? 300);
+  return idle >= 1 ? { idle: seconds(idle), interval: seconds(Math.floor(idle / 3) || 1), count: 3 } : undefined;
+}
 
 /** The settings that were given and have no effect. */
 export const ignoredIn = (settings: Settings): string[] =>

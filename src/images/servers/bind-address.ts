@@ -1,7 +1,7 @@
 /** Opens a server's port on the address that its settings name. */
 import { networkFile } from '../../engine/runtime/network-files.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
-import type { Binding } from '../../engine/runtime/sockets.ts';
+import type { Binding, Probes } from '../../engine/runtime/sockets.ts';
 import { isIpv4 } from '../../lib/subnets.ts';
 import { addressInHosts } from '../../protocol/host-files.ts';
 
@@ -9,8 +9,8 @@ const LOOPBACK = '127.0.0.1';
 const isIpv6 = (word: string): boolean => /^\[|:.*:/.test(word);
 
 /** Opens a TCP port at the addresses of a list, as `bindingOf` reads it. */
-export function listenAt(context: ProgramContext, port: number, list: string | undefined): void {
-  context.sockets.listen(port, 'tcp', bindingOf(context, list));
+export function listenAt(context: ProgramContext, port: number, list: string | undefined, keepAlive?: Probes): void {
+  context.sockets.listen(port, 'tcp', { ...bindingOf(context, list), ...(keepAlive && { keepAlive }) });
 }
 
 /** Opens each port of HAProxy's or Traefik's listeners once, at all the addresses that they name for it. */
@@ -29,13 +29,17 @@ export function bindingOf(context: ProgramContext, list = ''): Binding {
   const isLenient = context.earlier.includes('lenientConnections');
   const relevant = isLenient || words.every(isIpv6) ? words : words.filter((word) => !isIpv6(word));
   const addresses = [...new Set(relevant.map((word) => addressOf(context, word.replace(/^-/, ''))))];
-  if (addresses.length === 0 || !addresses.every((one) => one !== null) || context.earlier.includes('standInCode')) return {};
+  if (addresses.length === 0 || !addresses.every((one) => one !== null) || context.earlier.includes('standInCode'))
+    return {};
   const isLoopback = (address: string): boolean => address.startsWith('127.');
   if (isLenient) return addresses.every(isLoopback) ? { addresses: [LOOPBACK] } : {};
   const isOwn = (address: string): boolean =>
     isLoopback(address) || context.network.interfaces.some((one) => one.address.startsWith(`${address}/`));
   if (!addresses.some(isOwn))
-    context.log('stderr', `swarmscope: this container has no address ${addresses[0]}; a real server would fail to bind it`);
+    context.log(
+      'stderr',
+      `swarmscope: this container has no address ${addresses[0]}; a real server would fail to bind it`,
+    );
   return { addresses };
 }
 

@@ -24,6 +24,7 @@ import { foreignData, noteOptions } from './data-file.ts';
 import { type DatabaseImage, MYSQL, POSTGRES } from './database-images.ts';
 import { derived } from './derived-context.ts';
 import { endsOnSignal, jsonObject, variable } from './http-server.ts';
+import { probesOf } from './probes.ts';
 import {
   announceShutdown,
   disconnect,
@@ -276,7 +277,10 @@ function skipInit(context: ProgramContext, { data, file }: DatabaseState, note: 
 
 function listen(context: ProgramContext, kind: DatabaseImage, { port, settings }: DatabaseState): void {
   context.sockets.unlisten(port);
-  listenAt(context, port, settings.listen_addresses ?? settings.bind_address);
+  // Both servers turn keep-alive on. Only PostgreSQL has settings for it.
+  const { tcp_keepalives_idle: idle, tcp_keepalives_interval: interval, tcp_keepalives_count: count } = settings;
+  const probes = probesOf({ idle, interval, count });
+  listenAt(context, port, settings.listen_addresses ?? settings.bind_address, probes);
   if (kind === MYSQL && port !== kind.port) context.files.write(MYSQL_SOCKET, String(port));
 }
 

@@ -1,7 +1,7 @@
 /** The user-facing text for the finding that the user's request has failed. `figures` is the data from rule.ts. */
 
-import { listensElsewhere } from '../../../protocol/connection-view.ts';
 import { t } from '@lingui/core/macro';
+import { listensElsewhere } from '../../../protocol/connection-view.ts';
 import type { FindingFigures, RequestEnd } from '../../../protocol/finding.ts';
 import { explainLoopback } from '../../words/findings/loopback-words.ts';
 import type { Remedy } from '../../words/findings/remedy.ts';

@@ -8,7 +8,7 @@
  *
  * Simplified: TCP uses one packet for the request and one for the response. A lost packet is retransmitted after one
  * second (200 ms later in the connection), doubling each time. A client that gets no response gives up at its own
- * timeout.
+ * timeout, if it has one.
  *
  * A flow is one connection, datagram or ping, and a transit is one of its packets in flight. The first packet has a
  * `path` and records the route as `legs`, which later ones follow. A `room` is a stage within a machine, such as IPVS.
@@ -52,15 +52,16 @@ import { FlowLog } from './flow-log.ts';
 import { endText, type FabricState, type Flow, type PacketContent, type Path, type Transit } from './flow-state.ts';
 import { flowRefs, HopRecorder, noteDrop } from './hop-recorder.ts';
 import { refreshEntry } from './idle-timeout.ts';
+import { KeepAlive } from './keep-alive.ts';
 import { type ClientTargets, LoadGenerators, type Responder } from './load-generators.ts';
 import { EMPTY_HEADER, originMachine, pathFrom, startTransit, viewOf } from './packets.ts';
 import { withLogin } from './refused-logins.ts';
 import { noteUpstream } from './relays.ts';
 import { RequestTap } from './request-tap.ts';
 import { RequestTraces } from './request-traces.ts';
-import { restartAtClient, scheduleRetransmission } from './retransmission.ts';
+import { isExhausted, restartAtClient, scheduleRetransmission } from './retransmission.ts';
 import { type HopInfo, routeStep, type StepResult } from './routing.ts';
-import { inOrder, newStream, numberPacket } from './streams.ts';
+import { discardUnsent, inOrder, newStream, numberPacket, type Side } from './streams.ts';
 import { Wires } from './wires.ts';
 
 /** Delay between two hops within one machine, for traced flows. */
@@ -83,6 +84,8 @@ export interface FabricHost {
   cpu(machine: string): Pick<Cpu, 'admits' | 'workOf' | 'state'>;
   /** Returns how long the container's server keeps an idle HTTP connection, or undefined if it sets no known limit. */
   keepAliveOf(machine: string, id: string): Micros | undefined;
+  /** Returns true if so many connections wait for the program on this port that the kernel drops another. */
+  isBacklogFull(machine: string, id: string, port: number): boolean;
   /** Returns the host process that listens on a port, such as `dockerd`, or null. */
   hostProcess(machine: string, port: number, protocol: Transport): string | null;
   /** Returns the desired replicas of a service while it is updated or rolled back, and otherwise 0. */
@@ -112,6 +115,7 @@ export class Fabric {
   private readonly hops: HopRecorder;
   readonly wires: Wires;
   readonly fallback: AddressFallback;
+  readonly keepAlive: KeepAlive;
   readonly log: FlowLog;
   /** Says when to copy the maps of flows and transits, which only saves memory. */
   private readonly renewal = new Renewal();
@@ -135,6 +139,7 @@ export class Fabric {
       failed: (flow, reason) => this.failed(flow, reason),
     });
     this.fallback = new AddressFallback(kernel, state, this.hops);
+    this.keepAlive = new KeepAlive(kernel, this);
     this.log = new FlowLog(state, this.connections, this.traces, this);
     this.visitors = new Visitors(kernel, state.visitors, (name) => hardware.state.machines[name]?.power ?? true);
     this.loadGenerators = new LoadGenerators(
@@ -431,6 +436,7 @@ export class Fabric {
       if (originMachine(flow) === machine) {
         this.log.abandoned(flow, this.now);
         this.forget(flow, 'gone');
+        if (flow.server?.machine !== machine) this.keepAlive.orphan(flow);
       } else if (flow.server?.machine === machine) {
         flow.server = null;
         noteDrop(flow, machine, 'app', 'node unreachable', { code: 'powered-off', node: machine });
@@ -488,6 +494,11 @@ export class Fabric {
       this.state.transits.delete(id);
       return;
     }
+    if (!transit.path && !this.kernel.earlier.includes('lenientConnections')) {
+      if (isExhausted(transit)) return this.giveUp(flow, transit.way === 'out' ? 'client' : 'server');
+      if (transit.way === 'back' && !flow.server && this.wires.isSenderOff(flow, transit))
+        return discardUnsent(this.state, flow);
+    }
     const backend = transit.path && flow.backend;
     if (backend && !isInRotation(this.node(backend.machine).state, backend)) {
       restartAtClient(this.hops, flow, transit, backend);
@@ -498,6 +509,15 @@ export class Fabric {
       this.advance(id);
     } else if (this.hasLostDestination(flow, transit)) this.advance(id);
     else this.wires.sendAgain(flow, transit);
+  }
+
+  /** Ends a connection for the side whose packets or probes have had no answer. The other side is not told. */
+  giveUp(flow: Flow, side: Side): void {
+    if (side === 'client') return this.failed(flow, 'timed out');
+    discardUnsent(this.state, flow);
+    const { server } = flow;
+    flow.server = null;
+    if (server) this.host.notify(server.machine, server.container, { kind: 'hung-up', connection: flow.id });
   }
 
   /** Advances a packet by one leg of the connection's established route. */
@@ -582,6 +602,11 @@ export class Fabric {
         port: dstPort,
         peer,
       };
+    if (sandbox && flow.stream) {
+      flow.stream.heardAt = this.now;
+      const { listening } = this.host.container(path.machine, sandbox.container)!;
+      this.keepAlive.set(flow, 'server', listening.find(({ port }) => port === dstPort)?.keepAlive ?? null);
+    }
     if (sandbox && flow.ends) {
       flow.ends.to = hopEndOf(path.machine, sandbox);
       this.traces.delivered(flow);
@@ -602,6 +627,7 @@ export class Fabric {
 
   /** Handles a packet that has followed its connection's route to the end. */
   private arrived(flow: Flow, transit: Transit): StepResult {
+    if (flow.stream) flow.stream.heardAt = this.now;
     for (const due of inOrder(flow, transit)) {
       if (!this.state.flows.has(flow.id)) break;
       if (due.way === 'out') this.arrivedAgain(flow, due);
@@ -742,7 +768,7 @@ export class Fabric {
     flow.backend = null;
   }
 
-  private failed(flow: Flow, reason: FlowFailureReason): void {
+  failed(flow: Flow, reason: FlowFailureReason): void {
     this.blameBackend(flow);
     if (reason !== 'timed out' && this.fallback.tryNext(flow, reason)) return;
     const took = this.kernel.now - flow.askedAt;
@@ -761,9 +787,10 @@ export class Fabric {
       });
     }
     this.forget(flow, reason);
-    // Simplified: the server learns at once that its client is gone. After an idle timeout it stays unaware, as a real one does.
-    if (flow.hold && dropped?.reason !== 'idle too long')
-      this.notifyServer(flow, { kind: 'hung-up', connection: flow.id });
+    // Simplified: the server learns at once that its client is gone. It stays unaware, as a real one does, after an idle
+    // timeout and when a stream has timed out.
+    if (dropped?.reason === 'idle too long' || (flow.stream && reason === 'timed out')) this.keepAlive.orphan(flow);
+    else if (flow.hold) this.notifyServer(flow, { kind: 'hung-up', connection: flow.id });
     const { tried } = flow.choice ?? {};
     this.finish(flow, {
       ok: false,
@@ -831,6 +858,7 @@ export class Fabric {
   /** Ends a flow. If its hops were recorded, it is kept for display, as a recent flow or a load generator's sample. */
   private forget(flow: Flow, outcome: string): void {
     this.kernel.cancel(flow.timer);
+    this.keepAlive.stop(flow);
     if (!this.state.flows.delete(flow.id) || !flow.recorded) return;
     const { recent } = this.state;
     const isAnswered = outcome === 'answered';
@@ -908,8 +936,10 @@ export class Fabric {
     return this.host.container(machine, container)?.state === 'paused';
   }
 
-  /** Returns false if the container's queue is full. */
-  admits(flow: Flow, machine: string, container: string): boolean {
+  /** Returns false if the container's queue or its program's backlog is full. */
+  admits(flow: Flow, machine: string, container: string, port: number): boolean {
+    if (this.host.isBacklogFull(machine, container, port) && !this.kernel.earlier.includes('lenientConnections'))
+      return false;
     const cpu = this.host.cpu(machine);
     if (cpu.state.accounts.has(container)) this.state.history.notesWaits = true;
     const isAdmitted = cpu.admits(container, flow.dropped?.reason === 'overloaded');

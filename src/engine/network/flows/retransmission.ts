@@ -16,15 +16,24 @@ import { headerOf, pathFrom, setSource } from './packets.ts';
 /** Retransmission timeout for a connection's first packet (RFC 6298). Later packets use `RETRANSMIT`. */
 const SYN_RETRANSMIT: Micros = 1_000_000;
 const RETRANSMIT: Micros = 200_000;
-const MAX_ATTEMPTS = 7;
+const LONGEST_WAIT: Micros = 120_000_000;
+/** One more than `tcp_syn_retries` and `tcp_retries2`. So a SYN gives up after 127 s, and a later packet after 924.6 s. */
+const SYN_ATTEMPTS = 7;
+const ATTEMPTS = 16;
 
 /** Returns false if the packet is lost for good. */
 export function scheduleRetransmission(kernel: Kernel, flow: Flow, transit: Transit): boolean {
-  if (flow.target.protocol !== 'tcp' || ++transit.attempts >= MAX_ATTEMPTS) return false;
+  if (flow.target.protocol !== 'tcp') return false;
+  if (++transit.attempts >= SYN_ATTEMPTS && (transit.path || kernel.earlier.includes('lenientConnections')))
+    return false;
   const base = transit.path ? SYN_RETRANSMIT : RETRANSMIT;
-  kernel.schedule(base * 2 ** (transit.attempts - 1), 'flow.again', 'world', transit.id, transit.cause);
+  const wait = Math.min(base * 2 ** (transit.attempts - 1), LONGEST_WAIT);
+  kernel.schedule(wait, 'flow.again', 'world', transit.id, transit.cause);
   return true;
 }
+
+/** Returns true if the wait for the last attempt has ended, and with it the connection. */
+export const isExhausted = ({ attempts }: Transit): boolean => attempts >= ATTEMPTS;
 
 /** Forgets the route to a task that has left the rotation, and puts the SYN back at its client, with the same source port. */
 export function restartAtClient(hops: HopRecorder, flow: Flow, transit: Transit, gone: Choice): void {

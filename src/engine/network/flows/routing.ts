@@ -744,9 +744,10 @@ function app(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResu
     const rule = { code: 'not-listening', address: endText(protocol, dst, dstPort) } as const;
     return fabric.refuse(flow, transit, path, 'app', rule, 'connection refused');
   }
-  if (fabric.isPaused(path.machine, server.container))
+  // A stream waits for a paused server, whose kernel accepts it.
+  if (!flow.stream && fabric.isPaused(path.machine, server.container))
     return fabric.drop(flow, transit, path, 'app', { code: 'paused', container: server.name }, 'does not answer');
-  if (!fabric.admits(flow, path.machine, server.container)) {
+  if (!fabric.admits(flow, path.machine, server.container, dstPort)) {
     const rule = { code: 'queue-full', container: server.name } as const;
     return fabric.drop(flow, transit, path, 'app', rule, 'overloaded', { code: 'queue-full' });
   }

@@ -9,7 +9,7 @@ import type { DropReason } from '../../../protocol/network-view.ts';
 import { type Channel, channel } from '../../hardware/channel.ts';
 import type { Envelope, Hardware, Outgoing, Routed } from '../../hardware/hardware.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { FlowFailureReason } from '../../runtime/sockets.ts';
+import type { FlowFailureReason, PacketDrop } from '../../runtime/sockets.ts';
 import type { NodeNetwork } from '../node-network.ts';
 import { espSpi } from './esp.ts';
 import type { FabricState, Flow, Leg, Transit, Wire } from './flow-state.ts';
@@ -81,7 +81,7 @@ export class Wires {
       kind: encapsulation ? 'packet.vxlan' : protocol === 'tcp' ? 'packet.tcp' : 'packet.udp',
       payload: transit.id,
       ipsec: encapsulation?.encrypted ? true : undefined,
-      routed: encapsulation ? undefined : this.recipient(flow, transit, wire),
+      routed: encapsulation ? undefined : this.recipient(flow, transit.way, wire),
       label: flow.traced ? { note: noteOf(flow, transit) } : undefined,
     };
     const channels = flow.traced ? DRAWN : QUIET;
@@ -90,7 +90,7 @@ export class Wires {
     return 'wait';
   }
 
-  private recipient({ origin }: Flow, { way }: Transit, { to, port, protocol }: Wire): Routed {
+  private recipient({ origin }: Flow, way: Transit['way'], { to, port, protocol }: Wire): Routed {
     const node = this.host.node(to);
     const isForwarded =
       way === 'out'
@@ -193,13 +193,36 @@ export class Wires {
     const flow = transit && this.state.flows.get(transit.flow);
     if (!transit || !flow) return;
     const detail = envelope.dropped!.reasonCode;
-    const reason: DropReason =
-      detail.code === 'port-closed' || detail.code === 'firewall'
-        ? 'port closed'
-        : detail.code === 'packet-loss'
-          ? 'lost on the way'
-          : 'node unreachable';
-    this.lost(flow, transit, this.wireOf(flow, transit), reason, detail);
+    this.lost(flow, transit, this.wireOf(flow, transit), reasonOf(detail), detail);
+  }
+
+  /** Returns where a packet over this wire, or its reply, would certainly be lost now. */
+  obstacleOn(flow: Flow, wire: Wire): PacketDrop | null {
+    if (wire.from === '' || wire.to === '') return null;
+    for (const way of ['out', 'back'] as const) {
+      const there = way === 'out' ? wire : reversed(wire);
+      const { from, to, port, protocol, encapsulation } = there;
+      const routed = encapsulation ? undefined : this.recipient(flow, way, there);
+      const { clogged, loss } = this.hardware.link(from, to);
+      let detailCode: DropDetail | null = this.hardware.blocked(
+        from,
+        to,
+        port,
+        protocol,
+        routed,
+        encapsulation?.encrypted ? true : undefined,
+      );
+      if (clogged) detailCode ??= { code: 'link-congested', from, to };
+      if (loss >= 1) detailCode ??= { code: 'packet-loss' };
+      if (detailCode) return { machine: from, room: 'wire', reason: reasonOf(detailCode), detailCode };
+    }
+    return null;
+  }
+
+  /** Returns true if the machine that would repeat this packet has lost its power. */
+  isSenderOff(flow: Flow, transit: Transit): boolean {
+    const { from } = this.wireOf(flow, transit);
+    return from !== '' && !this.hardware.machine(from).power;
   }
 
   /** Records a lost packet and, for TCP, schedules its retransmission. */
@@ -249,6 +272,11 @@ export class Wires {
     const spi = espSpi(encapsulation.outerSrc, key, encapsulation.outerDst);
     return { ...there, encapsulation: { ...encapsulation, encrypted: { spi, key } } };
   }
+}
+
+function reasonOf({ code }: DropDetail): DropReason {
+  if (code === 'port-closed' || code === 'firewall') return 'port closed';
+  return code === 'packet-loss' ? 'lost on the way' : 'node unreachable';
 }
 
 /** Returns the leg that a packet is on. The first packet is always on the newest. */

@@ -1,7 +1,7 @@
 /** The one interface through which clients reach servers: HTTP, `fetch` and sockets. */
 
 import type { CallEnd, CallFailure } from '../../../protocol/network-call.ts';
-import type { ConnectSettings, Message, Reply } from '../bridge.ts';
+import type { ConnectSettings, Message, ProbeSettings, Reply } from '../bridge.ts';
 import { systemError } from './core/errors.ts';
 import { call, handlers } from './core/host.ts';
 import { Handle } from './core/loop.ts';
@@ -95,6 +95,11 @@ export class Connection extends Handle {
   /** Ends what the client sends on a stream. */
   end(): void {
     if (open.has(this.#id)) call('end', this.#id);
+  }
+
+  /** On a stream. */
+  keepAlive(probes: ProbeSettings | null): void {
+    if (open.has(this.#id)) call('keepAlive', this.#id, 'client', probes);
   }
 
   /** The listener hears nothing more. */

@@ -21,6 +21,8 @@ const message = v.object({
   connectOnly: mark,
 });
 const settings = v.object({ hold: v.optional(flag), timeoutMs: v.optional(delay), tls: v.optional(flag) });
+const probing = v.optional(v.pipe(v.number(), v.maxValue(2 ** 31)));
+const probes = v.object({ idle: probing, interval: probing, count: probing });
 const none = v.tuple([]);
 
 const ARGUMENTS: { [Name in keyof HostCalls]: v.GenericSchema<unknown, Parameters<HostCalls[Name]>> } = {
@@ -41,7 +43,7 @@ const ARGUMENTS: { [Name in keyof HostCalls]: v.GenericSchema<unknown, Parameter
   makeFolder: v.tuple([text, flag]),
   remove: v.tuple([text, flag]),
   installed: v.tuple([text, text]),
-  listen: v.tuple([port, flag, v.optional(flag)]),
+  listen: v.tuple([port, v.pipe(text, v.maxLength(64))]),
   unlisten: v.tuple([port]),
   readBytes: v.tuple([port]),
   respond: v.tuple([whole, v.object({ status: upTo(999), ...content })]),
@@ -51,6 +53,7 @@ const ARGUMENTS: { [Name in keyof HostCalls]: v.GenericSchema<unknown, Parameter
   send: v.tuple([whole, message]),
   writeOut: v.tuple([whole, bytes]),
   end: v.tuple([whole]),
+  keepAlive: v.tuple([whole, v.picklist(['client', 'server']), v.nullable(probes)]),
   close: v.tuple([whole]),
   lookUp: v.tuple([whole, text]),
 };

@@ -1,8 +1,9 @@
 /** The `haproxy` executable: its options, loading and reloading, and its timers. Source: its management guide. */
-import { listenAsProxy } from '../../servers/bind-address.ts';
+
 import { seconds } from '../../../engine/kernel/time.ts';
 import type { Program, ProgramContext } from '../../../engine/runtime/program.ts';
 import { isIpv4 } from '../../../lib/subnets.ts';
+import { listenAsProxy } from '../../servers/bind-address.ts';
 import { endsOnSignal, imageParts } from '../../servers/http-server.ts';
 import { durationOf, notModelled } from '../messages.ts';
 import { exchangeOf, tunnelHandlers, tunnelled } from '../relay.ts';

@@ -1,8 +1,9 @@
 /** The `traefik` executable, versions 2 and 3: its static configuration, and the polling of its providers. */
-import { listenAsProxy } from '../../servers/bind-address.ts';
+
 import { seconds } from '../../../engine/kernel/time.ts';
 import type { Program, ProgramContext } from '../../../engine/runtime/program.ts';
 import { httpGet } from '../../../engine/runtime/sockets.ts';
+import { listenAsProxy } from '../../servers/bind-address.ts';
 import { type Discovery, RELAY_PORT } from '../../servers/docker-socket.ts';
 import { endsOnSignal, formatDate, imageParts } from '../../servers/http-server.ts';
 import { durationOf, notModelled } from '../messages.ts';
@@ -31,8 +32,7 @@ const MODELLED =
   /^(configfile|core\.defaultrulesyntax|accesslog|api(\.(insecure|dashboard))?|ping(\.entrypoint)?|(http|tls)\..*|entrypoints\.[^.]+\.(address|http\.(tls|middlewares|redirections\.entrypoint\.(to|scheme|permanent)))|providers\.file\.(filename|directory|watch)|providers\.(docker|swarm)(\.(endpoint|swarmmode|exposedbydefault|network|constraints|defaultrule|domain|watch|(swarmmode)?refreshseconds))?)$/;
 
 /** Matches a `key=value` that has no effect here: the dashboard or watching turned off, or UDP. */
-const IGNORED_VALUES =
-  /^((api\.dashboard|providers\.\w+\.watch)=false$|entrypoints\.[^.]+\.address=.*\/udp$)/;
+const IGNORED_VALUES = /^((api\.dashboard|providers\.\w+\.watch)=false$|entrypoints\.[^.]+\.address=.*\/udp$)/;
 
 export const traefik: Program<TraefikState> = {
   name: 'traefik',
@@ -136,9 +136,12 @@ function quit(context: ProgramContext, text: string): void {
 }
 
 function entryPointsOf(settings: Settings): EntryPoint[] {
-  const all = tables(settings, 'entrypoints')
+  const all: EntryPoint[] = tables(settings, 'entrypoints')
     .filter(([, { address }]) => !address?.endsWith('/udp'))
-    .map(([name, { address = '' }]) => { const { host, port } = endpointOf(address.replace('/tcp', ''), 80); return { name, address: host, port }; });
+    .map(([name, { address = '' }]) => {
+      const { host, port } = endpointOf(address.replace('/tcp', ''), 80);
+      return { name, address: host, port };
+    });
   if (all.length === 0) all.push({ name: 'http', port: 80 });
   const needsOwn = isOn(settings, 'api.insecure') || (isOn(settings, 'ping') && !settings['ping.entrypoint']);
   if (needsOwn && !all.some(({ name }) => name === OWN_ENTRY_POINT)) all.push({ name: OWN_ENTRY_POINT, port: 8080 });

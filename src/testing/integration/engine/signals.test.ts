@@ -4,7 +4,7 @@
  * each run as the first process of a PID namespace.
  */
 import { beforeAll, expect, it } from 'vitest';
-import { createSwarm } from '../../../node/library/index.ts';
+import { createSwarm, type Swarm } from '../../../node/library/index.ts';
 import { writeFile } from '../../conformance/cases/terminal-case.ts';
 
 const FILES = {
@@ -14,7 +14,7 @@ const FILES = {
   'deaf.js': 'setInterval(() => {}, 60_000);',
   'run.sh': 'echo starting\nnode app.js\n',
   'exec.sh': 'if true; then exec "$@"; fi\n',
-  'forward.sh': 'node $1 &\npid=$!\ntrap \'kill -TERM $pid; wait $pid\' TERM\nwait $pid\nwait $pid\n',
+  'forward.sh': "node $1 &\npid=$!\ntrap 'kill -TERM $pid; wait $pid' TERM\nwait $pid\nwait $pid\n",
   'hasty.sh': "node app.js &\ntrap 'kill $!' TERM\nwait\n",
   'trap.sh': "trap 'echo farewell; exit 3' TERM\nsleep 1d & wait\n",
   'package.json': JSON.stringify({
@@ -30,7 +30,7 @@ const FILES = {
 const HANDLED = '3 farewell';
 const KILLED = '137';
 
-let swarm;
+let swarm: Swarm;
 let count = 0;
 const run = async (command) => (await swarm.run('node1', command)).screen.trim();
 
@@ -93,8 +93,8 @@ it.each([
   ['--stop-signal HUP alpine npm start', KILLED],
   ['redis sh -c "redis-server; echo done"', KILLED],
   ['redis sh -c "exec redis-server"', '0'],
-  ['python:3 sh -c "gunicorn app:app"', KILLED],
-  ['python:3 sh -c "exec gunicorn app:app"', '0'],
+  ['python:3 sh -c "python app.py"', KILLED],
+  ['python:3 sh -c "exec python app.py"', '0'],
 ])('%s ends with %s', async (words, outcome) => expect(await stopped(words)).toBe(outcome));
 
 it('a script that does not wait again ends before its program has', async () => {

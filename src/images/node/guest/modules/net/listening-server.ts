@@ -84,8 +84,7 @@ export abstract class ListeningServer<Socket> extends EventEmitter {
     if (!isLoopback && !EVERY_ADDRESS.includes(address) && !isOwn())
       return fail('EADDRNOTAVAIL', 'address not available');
     const port = wanted || FIRST_EPHEMERAL_PORT + Math.floor(Math.random() * 28_000);
-    if (servers.has(port) || !call('listen', port, address))
-      return fail('EADDRINUSE', 'address already in use');
+    if (servers.has(port) || !call('listen', port, address)) return fail('EADDRINUSE', 'address already in use');
     servers.set(port, this);
     this.bound(port);
     this.#address = { address, family: `IPv${isIP(address)}`, port };

@@ -1,5 +1,6 @@
 /** `net.Server`. */
 
+import type { ProbeSettings } from '../../../bridge.ts';
 import { call } from '../../core/host.ts';
 import { Handle, later } from '../../core/loop.ts';
 import { gap } from '../../gaps.ts';
@@ -42,6 +43,10 @@ class ServerLink extends Handle implements Link {
   end(): void {
     this.close();
     later(() => this.clientEnded());
+  }
+
+  keepAlive(probes: ProbeSettings | null): void {
+    call('keepAlive', this.#connection, 'server', probes);
   }
 
   close(): void {

@@ -2,6 +2,7 @@
 
 import { Duplex } from 'node:stream';
 import type { CallEnd } from '../../../../../protocol/network-call.ts';
+import type { ProbeSettings } from '../../../bridge.ts';
 import { Connection } from '../../connection.ts';
 import { coded, received } from '../../core/errors.ts';
 import { type Handle, later, nextTick, type Task } from '../../core/loop.ts';
@@ -17,6 +18,7 @@ const OPENING = { protocol: 'text', method: '', path: '', host: '', headers: {},
 export interface Link extends Handle {
   write(bytes: string): void;
   end(): void;
+  keepAlive(probes: ProbeSettings | null): void;
   close(): void;
 }
 
@@ -25,6 +27,13 @@ export interface SocketOptions {
   signal?: AbortSignal;
   keepAlive?: boolean;
   keepAliveInitialDelay?: number;
+}
+
+interface KeepAlive {
+  enable?: boolean;
+  initialDelay?: number;
+  interval?: number;
+  count?: number;
 }
 
 interface Target {
@@ -55,6 +64,8 @@ function portOf({ port, path }: Target): number {
   throw coded('ERR_SOCKET_BAD_PORT', `Port should be >= 0 and < 65536. ${received(port)}.`, RangeError);
 }
 
+const secondsOf = (milliseconds = 0): number => (milliseconds / 1000) | 0;
+
 const familyOf = (end: CallEnd | undefined): string | undefined => end && (end.address.includes(':') ? 'IPv6' : 'IPv4');
 
 export default class Socket extends Duplex {
@@ -68,8 +79,7 @@ export default class Socket extends Duplex {
   #hasRef = true;
   #hasPeerEnded = false;
   #timer: NodeJS.Timeout | undefined;
-  /** The idle time before the first probe, where 0 is the system's. Null without probes. */
-  keepAliveMs: number | null = null;
+  #probes: ProbeSettings | null = null;
 
   constructor({ allowHalfOpen = false, signal, keepAlive, keepAliveInitialDelay }: SocketOptions = {}) {
     super({ allowHalfOpen, emitClose: false, decodeStrings: false, ...(signal && { signal }) });
@@ -106,6 +116,7 @@ export default class Socket extends Duplex {
     this.#local = local;
     this.connecting = false;
     this.#timer?.refresh();
+    if (this.#probes) link.keepAlive(this.#probes);
   }
 
   [RECEIVE](bytes: string): void {
@@ -177,8 +188,13 @@ export default class Socket extends Duplex {
     return this;
   }
 
-  setKeepAlive(isEnabled = false, initialDelayMs = 0): this {
-    this.keepAliveMs = isEnabled ? initialDelayMs : null;
+  /** Without an initial delay of at least a second, the socket keeps its settings, which at first are the system's. */
+  setKeepAlive(enable: boolean | KeepAlive = false, initialDelay?: number, interval?: number, count?: number): this {
+    const given = enable && typeof enable === 'object' ? enable : { enable, initialDelay, interval, count };
+    const idle = secondsOf(given.initialDelay);
+    const own = { idle, interval: secondsOf(given.interval ?? 1000), count: (given.count ?? 10) | 0 };
+    this.#probes = given.enable ? (idle >= 1 ? own : (this.#probes ?? {})) : null;
+    if (!this.connecting) this.#link?.keepAlive(this.#probes);
     return this;
   }
 
