@@ -62,6 +62,18 @@ test('malformed URLs fail as they did in earlier work, and as in curl once it is
   expect((await run(statuses)).trim()).toBe('3 1');
 });
 
+// In this sample of 3.0.0, Redis is stopped behind a shell, and a server that is bound to its name is called on the loopback.
+test('a shell passed signals on and a bound server answered everywhere in earlier work, but not once it is continued', async () => {
+  const call = connect();
+  const file = sample('saved-v2/lenient-connections.json');
+  expect(await call({ call: 'open', moment: { file } })).toMatchObject(EXACT);
+  const run = async (command: string) => (await call({ call: 'run', host: 'node1', command })).result.screen;
+  const statuses = "docker inspect -f '{{.State.ExitCode}}' cache call | xargs";
+  expect((await run(statuses)).trim()).toBe('0 0');
+  await run('docker start cache; docker restart web; sleep 2; docker stop cache; docker start -a call');
+  expect((await run(statuses)).trim()).toBe('137 1');
+});
+
 // In this sample of 1.3.0, a registry without a volume is replaced after a push, and three tasks then pull from it.
 test('an image outlived its registry in earlier work, and one that is pushed afterwards does not', async () => {
   const call = connect();

@@ -26,6 +26,7 @@ test.each([
   ['lenientBuilds', 'lenient-builds', "docker images --format '{{.Repository}}'"],
   ['noInterrupts', 'lenient-builds', EXITS],
   ['lastingRegistries', 'lasting-registry', REPLICAS],
+  ['lenientConnections', 'lenient-connections', EXITS],
 ])('without %s, the sample %s opens to another cluster', async (rule, name, command) => {
   const saved = readSessionFile(readFileSync(new URL(`../testdata/saved-v2/${name}.json`, import.meta.url), 'utf8'));
   const shownUnder = async (earlier) => {
