@@ -1,7 +1,7 @@
 // @module-tag slow
 /**
- * Who gets a container's stop signal. The outcomes are those of dash 0.5.12, BusyBox 1.35, bash 5.2, npm 11 and Node.js 26,
- * each run as the first process of a PID namespace.
+ * Who gets a container's stop signal. The rules were measured with dash 0.5.12, BusyBox 1.35, bash 5.2, npm 11 and
+ * Node.js 26, each as the first process of a PID namespace.
  */
 import { beforeAll, expect, it } from 'vitest';
 import { createSwarm, type Swarm } from '../../../node/library/index.ts';
