@@ -23,16 +23,29 @@ export const namesSecret = ({ files = [] }: ContainerConfig, value: string): boo
   value.startsWith(SECRETS) || files.some(({ path }) => path === value || path === SECRETS + value);
 
 export function compareLogin(refusal: LoginRefusal, client: LoginSide, server: LoginSide): LoginMismatch {
-  const { part, given, setting } = refusal;
-  const place = client.container && placeOf(given, part, client.container.config);
+  const { part, setting } = refusal;
+  const given = givenOf(refusal, client.container?.config);
+  const place = client.container && placeOf(given ?? '', part, client.container.config);
   const isFromFile = server.container?.config.env.some((entry) => entry.startsWith(`${setting}_FILE=`));
   return {
     of: 'login',
     part,
     given: { owner: client.owner, ...(place && { place }) },
     wanted: { owner: server.owner, ...(setting && { place: isFromFile ? `${setting}_FILE` : setting }) },
-    difference: differenceOf(refusal, place, client, server),
+    difference: differenceOf(refusal, given, place, client, server),
   };
+}
+
+/** Finds a hashed password among the client's variables and secrets, and the near misses of the right one. */
+function givenOf({ given, stored = '' }: LoginRefusal, config: ContainerConfig | undefined): string | undefined {
+  if (typeof given === 'string') return given;
+  const values = (config?.env ?? []).map((entry) => entry.slice(entry.indexOf('=') + 1));
+  return [
+    ...values,
+    ...values.flatMap((value) => /:\/\/[^:/]*:(.*)@/.exec(value)?.[1] ?? []),
+    ...(config?.files ?? []).flatMap(({ path, text }) => [path, path.replace(SECRETS, ''), text, text.trim()]),
+    ...[`${stored}\n`, `${stored}\r\n`, `"${stored}"`, `'${stored}'`, stored.trimEnd(), stored.slice(1, -1)],
+  ].find(given);
 }
 
 /** Returns the variable or the mounted file that has this value. A URL may have it as a part. */
@@ -48,7 +61,8 @@ function placeOf(value: string, part: LoginMismatch['part'], { env, files = [] }
 }
 
 function differenceOf(
-  { given, stored, setting, keptIn }: LoginRefusal,
+  { stored, setting, keptIn }: LoginRefusal,
+  given: string | undefined,
   place: string | undefined,
   client: LoginSide,
   server: LoginSide,

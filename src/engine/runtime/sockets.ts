@@ -128,7 +128,8 @@ export interface ConnectOptions {
 /** The details of a refused login. The values are only compared, and not kept. */
 export interface LoginRefusal {
   readonly part: LoginMismatch['part'];
-  readonly given: string;
+  /** The client's value. If it has sent only a hash, this tests a guess. */
+  readonly given: string | ((guess: string) => boolean);
   /** The password that it wants. */
   readonly stored?: string | undefined;
   /** Its variable or option for that part. */

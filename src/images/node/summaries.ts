@@ -1,9 +1,10 @@
 /** Says in a line what a socket has sent, for the picture and the captions. */
 import { type Bytes, textOf } from '../../lib/bytes.ts';
 import { redisSummary } from '../redis/resp.ts';
+import { mysqlSummary, postgresSummary } from '../sql/wire/summaries.ts';
 
 /** Each returns null for bytes of another protocol. None shows a password. */
-const PROTOCOLS: readonly ((bytes: Bytes) => string | null)[] = [redisSummary];
+const PROTOCOLS: readonly ((bytes: Bytes) => string | null)[] = [postgresSummary, mysqlSummary, redisSummary];
 
 const MOST_BYTES = 1000;
 const BINARY = /[^\t\n\r -~\x80-\xff]/;

@@ -25,17 +25,9 @@ import { type DatabaseImage, MYSQL, POSTGRES } from './database-images.ts';
 import { derived } from './derived-context.ts';
 import { endsOnSignal, jsonObject, variable } from './http-server.ts';
 import { probesOf } from './probes.ts';
-import {
-  announceShutdown,
-  disconnect,
-  execute,
-  flavourOf,
-  receive,
-  SERVE,
-  type SqlServer,
-  serve,
-} from './sql-connections.ts';
+import { accept, disconnect, receive, SERVE, serve, shutDown } from './sql-connections.ts';
 import { readServerData, writeServerData } from './sql-files.ts';
+import { execute, flavourOf, type SqlServer } from './sql-server.ts';
 import { SQL_FILE } from './stored-data.ts';
 
 export interface DatabaseState extends SqlServer {
@@ -86,7 +78,7 @@ export function database(kind: DatabaseImage, initShell: Program): Program<Datab
       if (!state) return;
       if (timer === LOCK.timer && state.waiting)
         return void Object.assign(state, begin(context, kind, state.waiting.argv, state.waiting.tries));
-      if (timer === SERVE) return serve(context, kind, state);
+      if (timer === SERVE) return serve({ context, kind, server: state });
       if (timer === CONTINUE) return continueStart(context, kind, state, initShell);
       // Any other timer belongs to the shell of the running init script.
       if (!timer.startsWith(SCRIPT_ENDED))
@@ -104,15 +96,19 @@ export function database(kind: DatabaseImage, initShell: Program): Program<Datab
     resolved(context, state, token, answer) {
       if (state?.shell) initShell.resolved?.(scriptContext(context, kind, state), state.shell, token, answer);
     },
+    accept(context, state, incoming) {
+      if (state) accept({ context, kind, server: state }, incoming);
+      return state !== null;
+    },
     request(context, state, incoming) {
-      if (state) receive(context, kind, state, incoming);
+      if (state) receive({ context, kind, server: state }, incoming);
     },
     hungUp(context, state, connection) {
-      if (state) disconnect(context, kind, state, connection);
+      if (state) disconnect({ context, kind, server: state }, connection);
     },
     signal(context, state, signal) {
       if (signal === 'TERM' || signal === 'INT') context.log('stderr', kind.stopped);
-      if (state && kind === POSTGRES && (signal === 'TERM' || signal === 'INT')) announceShutdown(context, state);
+      if (state && (signal === 'TERM' || signal === 'INT')) shutDown({ context, kind, server: state });
       return endsOnSignal(context, state, signal);
     },
   };
@@ -180,6 +176,7 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
     data,
     shell: null,
     connections: new Map(),
+    streams: new Map(),
     pending: [],
     busyUntil: 0,
   };
@@ -255,13 +252,9 @@ function continueStart(context: ProgramContext, kind: DatabaseImage, state: Data
   if (name.endsWith('.sh') && CONFIG_FILES.some((file) => text?.includes(file))) context.log('stderr', CONFIG_NOTE);
   if (name.endsWith('.sh')) return startScript(context, kind, state, initShell, path);
   const script = { text: isRun ? (text ?? '') : '', outcomes: [], notes: [] };
-  const { answer } = execute(
-    context,
-    kind,
-    state,
-    { id: INIT_FILE, ...kind.owner(context), settings: initialSettings(flavourOf(context, kind, state)) },
-    script,
-  );
+  const settings = initialSettings(flavourOf(context, kind, state));
+  const connection = { id: INIT_FILE, ...kind.owner(context), settings, defaults: settings };
+  const { answer } = execute({ context, kind, server: state }, connection, script);
   for (const note of answer?.notes ?? []) context.log('stderr', note);
   if (!answer || answer.ok) context.schedule(1, CONTINUE);
   else if (kind === MYSQL) refuse(context, mysqlError(answer), 1);

@@ -1,262 +1,239 @@
 /**
- * The connections of a SQL server: their logins, and their requests, which may wait for a lock or take time.
- * A request is a line `startup user=U database=D password=P` followed by SQL. A program's driver sends
- * `startup user=U driver=JSON` instead (`DriverHeader`). The response is JSON (`SqlAnswer`).
+ * The connections of a SQL server, and their requests, which may wait for a lock or take time.
+ * A program's socket carries the real protocol (`sql/wire`). `psql`, `mysql` and the imitated images send text instead: a
+ * line `startup user=U database=D password=P` followed by SQL. They get JSON (`SqlAnswer`).
  */
-import * as v from 'valibot';
-import { SIMULATION_EPOCH_MS, seconds } from '../../engine/kernel/time.ts';
-import type { ProgramContext, RecordCounts } from '../../engine/runtime/program.ts';
-import { type IncomingRequest, type LoginRefusal, textResponse } from '../../engine/runtime/sockets.ts';
-import type { DriverHeader, SqlAnswer } from '../../lib/clients/psql.ts';
-import { ownValue } from '../../lib/go-template/own-value.ts';
+import { milliseconds, seconds } from '../../engine/kernel/time.ts';
+import { type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
+import type { SqlAnswer } from '../../lib/clients/psql.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { Connection, Script, ServerData } from '../sql/data.ts';
-import { microsFor, type Session } from '../sql/session.ts';
-import { type Flavour, initialSettings } from '../sql/settings.ts';
-import { sqlEngine } from '../sql/sql.on-demand.ts';
-import { type DatabaseImage, isMariaDb } from './database-images.ts';
-import { jsonObject, secretVariable } from './http-server.ts';
-import { writeServerData } from './sql-files.ts';
+import type { Connection, Script } from '../sql/data.ts';
+import { microsFor } from '../sql/session.ts';
+import { millisecondsOf, settingOf } from '../sql/settings.ts';
+import { type Backend, type Failure, fatal } from '../sql/wire/backend.ts';
+import { sqlWire } from '../sql/wire.on-demand.ts';
+import { admit, isTrusted, logIn } from './sql-logins.ts';
+import { EPOCH, execute, flavourOf, type Serving } from './sql-server.ts';
 
-export interface SqlServer {
-  port: number;
-  startedAt: Micros;
-  /** The server's flags, by name with underscores. */
-  settings: Record<string, string>;
-  file: string;
-  data: ServerData;
-  /** The init files that have not run yet. Null once the data directory is initialized. */
-  initFiles: string[] | null;
-  /** The records that the init files have created, if the data directory was initialized in this container. */
-  seeded?: RecordCounts;
-  connections: Map<number, Connection & { isDriver?: boolean }>;
-  /** The requests that have not been answered, oldest first. One that has its `answer` waits until the server is free. */
-  pending: { id: number; isHeld: boolean; script: Script; answer?: SqlAnswer; wakesAt?: Micros }[];
-  /** A heavy query keeps all others waiting until then. */
-  busyUntil: Micros;
-}
-
-/** The timer that goes on with the pending requests. */
+/** The timer that goes on with the pending requests, and closes idle connections. */
 export const SERVE = 'serve';
 
-const HEADER: v.GenericSchema<DriverHeader> = v.object({
-  dialect: v.picklist(['postgres', 'mysql']),
-  user: v.string(),
-  database: v.string(),
-  password: v.string(),
-  values: v.array(v.nullable(v.string())),
-  allowsSeveral: v.optional(v.boolean()),
-});
+const protocolOf = ({ kind }: Serving) => sqlWire().PROTOCOLS[kind.name];
 
-const fatal = (code: string, message: string, mysql?: string): SqlAnswer => ({
-  ok: false,
-  severity: 'FATAL',
-  message,
-  mysql,
-  code,
-});
-
-type Login = Pick<DriverHeader, 'user' | 'database' | 'password'> & Partial<DriverHeader>;
-
-function loginOf(line: string): Login | null {
-  const header = jsonObject(/^startup user=\S* driver=(.*)$/s.exec(line)?.[1] ?? '');
-  if (v.is(HEADER, header)) return header;
-  const [, user, database = '', password = ''] = /^startup user=(\S*) database=(\S*) password=(.*)$/s.exec(line) ?? [];
-  return user === undefined ? null : { user, database, password };
+function log({ context }: Serving, { severity, message, mysql }: Failure): void {
+  context.log('stderr', `${severity}:  ${message || mysql}`);
 }
 
-/** Returns why a login is refused, or null. */
-function refusalOf(
-  { earlier }: ProgramContext,
-  { data, initFiles }: SqlServer,
-  kind: DatabaseImage,
-  login: Login,
-  address: string,
-  notes: string[],
-): SqlAnswer | null {
-  const { user, database, password } = login;
-  const isLocal = address.startsWith('127.');
-  if (initFiles && !isLocal) return fatal('57P03', 'the database system is starting up');
-  const expected = ownValue(data.passwords, user);
-  // Postgres trusts connections from inside the container.
-  const isTrusted = kind.name === 'postgres' && isLocal;
-  if (isTrusted && expected === undefined && !data.skipped.includes(user))
-    return fatal('28000', `role "${user}" does not exist`);
-  if (!data.trust && !isTrusted && password !== expected) {
-    const denied = `1045 (28000): Access denied for user '${user}'@'${address}' (using password: ${password ? 'YES' : 'NO'})`;
-    const isMysql = kind.name === 'mysql' && !earlier.includes('standInCode');
-    const message = isMysql ? denied.replace(/^.*?: /, '') : `password authentication failed for user "${user}"`;
-    return fatal('28P01', message, login.dialect && denied);
-  }
-  if (database === '' || data.databases.includes(database)) return null;
-  if (data.skipped.some((word) => /^(database|source|i)$/.test(word))) {
-    notes.push(`swarmscope: the database ${database} is assumed to exist, because a skipped step may have created it.`);
-    return null;
-  }
-  const mysql =
-    user === 'root'
-      ? `1049 (42000): Unknown database '${database}'`
-      : `1044 (42000): Access denied for user '${user}'@'%' to database '${database}'`;
-  return fatal(
-    '3D000',
-    kind.name === 'mysql' ? mysql.replace(/^.*?: /, '') : `database "${database}" does not exist`,
-    mysql,
-  );
+/** Handles the opening of a stream. */
+export function accept(serving: Serving, { connection: id, peer }: IncomingRequest): void {
+  const { address } = peer;
+  serving.server.streams.set(id, { address, wire: protocolOf(serving).open(backendOf(serving, id, address)) });
+  proceed(serving, id);
 }
 
-/** Says which part of a refused login is wrong, and how the server came by its own value. */
-function wrongPartOf(
-  context: ProgramContext,
-  { data, file, seeded }: SqlServer,
-  kind: DatabaseImage,
-  login: Login,
-  { code }: SqlAnswer & { ok: false },
-): LoginRefusal {
-  const password = ownValue(data.passwords, login.user);
-  const part = code === '3D000' ? 'database' : password === undefined ? 'user' : 'password';
-  const setting = kind.variableFor(context, part, login.user);
-  const configured = setting && secretVariable(context, setting);
-  const isIgnored = part === 'password' ? configured && configured !== password : configured === login[part];
-  const stored = part === 'password' ? password : undefined;
-  return { part, given: login[part], stored, setting, keptIn: isIgnored && !seeded ? file : undefined };
-}
-
-function respond(context: ProgramContext, id: number, answer: SqlAnswer, isLogged = true): void {
-  if (!answer.ok && isLogged) context.log('stderr', `${answer.severity}:  ${answer.message || answer.mysql}`);
-  context.sockets.respond(id, textResponse(JSON.stringify(answer)));
-}
-
-export function receive(
-  context: ProgramContext,
-  kind: DatabaseImage,
-  server: SqlServer,
-  incoming: IncomingRequest,
-): void {
-  const { connection: id, request, peer, hold } = incoming;
-  const [, line = '', text = ''] = /^([^\n]*)\n?(.*)$/s.exec(request.body)!;
-  const login = loginOf(line);
-  // Simplified: MySQL really sends its greeting first, which other clients reject with another error.
-  if (request.protocol === 'http' || (login?.dialect ?? kind.name) !== kind.name)
-    return context.sockets.respond(id, textResponse(''));
-  if (!login) return respond(context, id, fatal('08P01', 'invalid length of startup packet'));
-  const script: Script = { text, values: login.values, allowsSeveral: login.allowsSeveral, outcomes: [], notes: [] };
-  const isDriver = login.dialect !== undefined;
-  const refusal = server.connections.get(id)?.isDriver
-    ? null
-    : refusalOf(context, server, kind, login, peer.address, script.notes);
-  // A query without text is a readiness check, which a real server does not log.
-  const isLogin = isDriver || text !== '';
-  if (!refusal) context.sockets.reportLogin?.(id, null);
-  else if (!refusal.ok && !server.initFiles && (isLogin || login.password !== ''))
-    context.sockets.reportLogin?.(id, wrongPartOf(context, server, kind, login, refusal));
-  if (refusal) return respond(context, id, refusal, isLogin);
+export function receive(serving: Serving, incoming: IncomingRequest): void {
+  const { context, server } = serving;
+  const { connection: id, request } = incoming;
+  if (request.bytes === undefined) return receiveText(serving, incoming);
+  const stream = server.streams.get(id);
+  if (!stream) return context.sockets.hangUp(id, 'server');
   // Touches the file first, so that on a lost NFS mount the query waits before it has changed anything.
   context.files.stat(server.file);
-  if (!server.connections.has(id))
-    server.connections.set(id, {
-      id,
-      user: login.user,
-      database: login.database,
-      settings: initialSettings(flavourOf(context, kind, server)),
-      isDriver,
-    });
-  server.pending.push({ id, isHeld: hold, script });
-  serve(context, kind, server);
+  stream.wire.input += request.bytes;
+  if (!server.pending.some((one) => one.id === id)) proceed(serving, id);
+  serve(serving);
+}
+
+function receiveText(serving: Serving, { connection: id, request, peer, hold }: IncomingRequest): void {
+  const { context, server } = serving;
+  // Simplified: MySQL really sends its greeting first, which other clients reject with another error.
+  if (request.protocol === 'http') return context.sockets.respond(id, textResponse(''));
+  const [, line = '', text = ''] = /^([^\n]*)\n?(.*)$/s.exec(request.body)!;
+  const [, user, database = '', password = ''] = /^startup user=(\S*) database=(\S*) password=(.*)$/s.exec(line) ?? [];
+  if (user === undefined) return respond(serving, id, fatal('08P01', 'invalid length of startup packet'));
+  context.files.stat(server.file);
+  const script: Script = { text, outcomes: [], notes: [] };
+  // A query without text is a readiness check, which a real server does not log.
+  const isCheck = text === '';
+  const refusal =
+    admit(serving, id, peer.address) ??
+    logIn(serving, id, peer.address, { user, database, password }, script.notes, isCheck && password === '');
+  if (refusal) {
+    server.connections.delete(id);
+    // `mysql` names its own host in that error.
+    return respond(serving, id, refusal.code === '28P01' ? { ...refusal, mysql: undefined } : refusal, !isCheck);
+  }
+  enqueue(serving, id, hold, script);
+  serve(serving);
+}
+
+function respond(serving: Serving, id: number, answer: SqlAnswer, isLogged = true): void {
+  if (!answer.ok && isLogged) log(serving, answer);
+  serving.context.sockets.respond(id, textResponse(JSON.stringify(answer)));
+}
+
+function enqueue({ server }: Serving, id: number, isHeld: boolean, script: Script): void {
+  server.connections.get(id)!.idleUntil = undefined;
+  server.pending.push({ id, isHeld, script });
+}
+
+function backendOf(serving: Serving, id: number, address: string): Backend {
+  const { context, kind, server } = serving;
+  return {
+    ...flavourOf(context, kind, server),
+    id,
+    get connection() {
+      return server.connections.get(id);
+    },
+    isTrusted: isTrusted(serving, address),
+    admit: () => admit(serving, id, address),
+    logIn: (login) => logIn(serving, id, address, login, []),
+    reset() {
+      const { user, database, defaults } = server.connections.get(id)!;
+      server.connections.set(id, { id, user, database, settings: defaults, defaults });
+    },
+    cancel: (other) => cancel(serving, other),
+    random: (length) => Array.from({ length }, () => context.random('sql.logins').int(36).toString(36)).join(''),
+  };
+}
+
+/** Lets a stream's protocol take an answer and read on. Its output goes out once it has no script left to run. */
+function proceed(serving: Serving, id: number, answer?: SqlAnswer): void {
+  const { wire, address } = serving.server.streams.get(id)!;
+  const backend = backendOf(serving, id, address);
+  if (answer && !answer.ok) log(serving, answer);
+  if (answer) protocolOf(serving).answer(wire, backend, answer);
+  const script = protocolOf(serving).read(wire, backend);
+  if (script) return enqueue(serving, id, true, script);
+  if (wire.end) return close(serving, id);
+  serving.context.sockets.write(id, wire.output, wire.summary);
+  Object.assign(wire, { output: '', summary: '' });
+  becomeIdle(serving, id);
+}
+
+/** Ends a connection from the server's side. Only a stream can tell its client why. */
+function close(serving: Serving, id: number, reason?: Failure): void {
+  const { context, server } = serving;
+  const wire = server.streams.get(id)?.wire;
+  if (wire && reason) protocolOf(serving).refuse(wire, reason);
+  if (typeof wire?.end === 'object') log(serving, wire.end);
+  if (wire?.output) context.sockets.write(id, wire.output, wire.summary);
+  context.sockets.hangUp(id, 'server');
+  forget(serving, id);
 }
 
 /** Rolls back what a connection has not committed. */
-export function disconnect(context: ProgramContext, kind: DatabaseImage, server: SqlServer, id: number): void {
+function forget({ server }: Serving, id: number): void {
   server.connections.delete(id);
+  server.streams.delete(id);
   server.pending = server.pending.filter((request) => request.id !== id);
-  serve(context, kind, server);
+}
+
+export function disconnect(serving: Serving, id: number): void {
+  if (serving.server.pending.length > 0) serving.context.files.stat(serving.server.file);
+  forget(serving, id);
+  serve(serving);
+}
+
+function cancel({ server }: Serving, id: number): void {
+  const request = server.pending.find((one) => one.id === id);
+  if (request) request.script.isCancelled = true;
+}
+
+const TERMINATED = fatal('57P01', 'terminating connection due to administrator command');
+
+/** PostgreSQL tells its clients why their connections end. MySQL just closes them. */
+const terminate = (serving: Serving, id: number): void =>
+  close(serving, id, serving.kind.name === 'postgres' ? TERMINATED : undefined);
+
+export function shutDown(serving: Serving): void {
+  for (const id of [...serving.server.streams.keys()]) terminate(serving, id);
 }
 
 /** Answers the pending requests until each of them has to wait. */
-export function serve(context: ProgramContext, kind: DatabaseImage, server: SqlServer): void {
+export function serve(serving: Serving): void {
+  const { context, server } = serving;
   if (server.pending.length > 0) context.files.stat(server.file);
+  if (context.now >= (server.sweepsAt ?? Number.POSITIVE_INFINITY)) sweep(serving);
   for (let i = 0; i < server.pending.length && context.now >= server.busyUntil; i++) {
     const request = server.pending[i]!;
-    if (!request.answer) {
-      const { script } = request;
-      const { length } = script.outcomes;
-      const { answer, steps } = execute(context, kind, server, server.connections.get(request.id)!, script);
-      if (microsFor(steps) > 0) {
-        server.busyUntil = context.now + microsFor(steps);
-        context.schedule(microsFor(steps), SERVE);
+    const { id, isHeld, script } = request;
+    const { length } = script.outcomes;
+    const hasSignalled = !request.answer && run(serving, request);
+    const { answer } = request;
+    if (answer && context.now >= server.busyUntil && server.pending.includes(request)) {
+      server.pending.splice(server.pending.indexOf(request), 1);
+      if (server.streams.has(id)) proceed(serving, id, answer);
+      else {
+        respond(serving, id, answer);
+        (isHeld ? becomeIdle : forget)(serving, id);
       }
-      const wakesAt = (script.pause?.until ?? Number.POSITIVE_INFINITY) - SIMULATION_EPOCH_MS * 1000;
-      if (wakesAt !== request.wakesAt && Number.isFinite(wakesAt)) context.schedule(wakesAt - context.now, SERVE);
-      Object.assign(request, { answer, wakesAt });
-      // The statements before its pause may have ended a transaction too.
-      if (!answer && script.outcomes.length > length) i = -1;
     }
-    if (!request.answer || context.now < server.busyUntil) continue;
-    respond(context, request.id, request.answer);
-    server.pending.splice(i, 1);
-    if (!request.isHeld) server.connections.delete(request.id);
     // It may have ended a transaction for which an earlier request waits.
-    i = -1;
+    if (answer || hasSignalled || script.outcomes.length > length) i = -1;
   }
 }
 
-export function flavourOf(
-  context: ProgramContext,
-  kind: DatabaseImage,
-  { settings, port }: Pick<SqlServer, 'settings' | 'port'>,
-): Flavour {
-  return {
-    dialect: kind.name,
-    isMariaDb: kind.name === 'mysql' && isMariaDb(context),
-    settings: { version: kind.version(context), hostname: context.hostname, ...settings, port: String(port) },
-  };
-}
-
-/** Runs a script as far as it can. It has no answer while it sleeps, or waits for a lock. */
-export function execute(
-  context: ProgramContext,
-  kind: DatabaseImage,
-  server: SqlServer,
-  connection: Connection,
-  script: Script,
-) {
-  const { data, file, initFiles, connections } = server;
-  if (script.text === '') {
-    const answer: SqlAnswer = {
-      ok: true,
-      tag: '',
-      columns: [],
-      rows: [],
-      ...(script.notes.length > 0 && { notes: script.notes }),
-    };
-    return { answer, steps: 0 };
+/** Runs a request as far as it can. Returns true if it has ended a statement or a connection. */
+function run(serving: Serving, request: Serving['server']['pending'][number]): boolean {
+  const { context, server } = serving;
+  const { id, script } = request;
+  const { answer, steps, signals } = execute(serving, server.connections.get(id)!, script);
+  if (microsFor(steps) > 0) {
+    server.busyUntil = context.now + microsFor(steps);
+    context.schedule(microsFor(steps), SERVE);
   }
-  const session: Session = {
-    ...flavourOf(context, kind, server),
-    flags: server.settings,
-    server: context.containerId,
-    data,
-    connection,
-    connections,
-    script,
-    now: SIMULATION_EPOCH_MS * 1000 + context.now,
-    uptime: Math.floor((context.now - server.startedAt) / seconds(1)),
-    random: () => context.random('sql').float(),
-    isInit: initFiles !== null,
-    isLenient: context.earlier.includes('standInCode'),
-    skipsGaps: context.earlier.includes('lenientDefaults'),
-    calls: [],
-    steps: 0,
-    sleep: 0,
-  };
-  const answer = sqlEngine().runSql(session);
-  if (session.hasWritten) writeServerData(context, file, data);
-  return { answer, steps: session.steps };
+  const wakesAt = (script.pause?.until ?? Number.POSITIVE_INFINITY) - EPOCH;
+  if (wakesAt !== request.wakesAt && Number.isFinite(wakesAt)) context.schedule(wakesAt - context.now, SERVE);
+  Object.assign(request, { answer, wakesAt });
+  for (const signal of signals) (signal.ends === 'statement' ? cancel : terminate)(serving, signal.id);
+  return signals.length > 0 && !script.pause?.blocked;
 }
 
-/** PostgreSQL tells its drivers why their connections end. */
-export function announceShutdown(context: ProgramContext, { connections, pending }: SqlServer): void {
-  const notice = JSON.stringify(fatal('57P01', 'terminating connection due to administrator command'));
-  for (const { id, isDriver } of connections.values())
-    if (isDriver && pending.some((request) => request.id === id)) context.sockets.respond(id, textResponse(notice));
-    else if (isDriver) context.sockets.push(id, notice);
+/** The time for a login: `authentication_timeout` and `connect_timeout`. */
+const LOGIN_TIME = { postgres: seconds(60), mysql: seconds(10) };
+
+const INACTIVE =
+  'The client was disconnected by the server because of inactivity. See wait_timeout and interactive_timeout for configuring this behavior.';
+
+/** Returns how long a connection may be idle, which is 0 without a limit, and what it is told then. */
+function patienceFor({ context, kind, server }: Serving, connection: Connection): [Micros, Failure?] {
+  if (connection.user === '') return [LOGIN_TIME[kind.name]];
+  const session = { ...flavourOf(context, kind, server), connection };
+  if (kind.name === 'mysql') {
+    const time = seconds(Number(settingOf(session, 'wait_timeout')));
+    return session.isMariaDb ? [time] : [time, fatal('HY000', INACTIVE, `4031 (HY000): ${INACTIVE}`)];
+  }
+  const [name, code, state] = connection.transaction
+    ? ['idle_in_transaction_session_timeout', '25P03', 'idle-in-transaction']
+    : ['idle_session_timeout', '57P05', 'idle-session'];
+  const time = milliseconds(millisecondsOf(settingOf(session, name)!));
+  return [time, fatal(code, `terminating connection due to ${state} timeout`)];
+}
+
+function becomeIdle(serving: Serving, id: number): void {
+  const connection = serving.server.connections.get(id);
+  if (!connection) return;
+  const [time] = patienceFor(serving, connection);
+  connection.idleUntil = time > 0 ? serving.context.now + time : undefined;
+  sweepAt(serving, connection.idleUntil);
+}
+
+/** One timer serves all connections, so that a query sets none. */
+function sweepAt({ context, server }: Serving, time: Micros | undefined): void {
+  if (time === undefined || time >= (server.sweepsAt ?? Number.POSITIVE_INFINITY)) return;
+  server.sweepsAt = time;
+  context.schedule(time - context.now, SERVE);
+}
+
+function sweep(serving: Serving): void {
+  const { context, server } = serving;
+  const times: Micros[] = [];
+  for (const connection of [...server.connections.values()]) {
+    const { id, idleUntil } = connection;
+    if (idleUntil !== undefined && idleUntil <= context.now) close(serving, id, patienceFor(serving, connection)[1]);
+    else if (idleUntil !== undefined) times.push(idleUntil);
+  }
+  server.sweepsAt = undefined;
+  sweepAt(serving, Math.min(...times));
 }

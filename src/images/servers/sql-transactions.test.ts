@@ -94,7 +94,7 @@ it.for([
 
 it('holds its locks while a statement sleeps, and commits only afterwards', () => {
   const { a, b, harness } = bank();
-  a.query(`${raise(1)}; SELECT pg_sleep(2)`);
+  a.query(`BEGIN; ${raise(1)}; SELECT pg_sleep(2); COMMIT`);
   expect(money(b)).toEqual([10, 20]);
   expect(b.query(raise(1))).toBeUndefined();
   harness.pass(2);

@@ -12,7 +12,9 @@ import { type AppResponse, httpResponse, type IncomingRequest, textResponse } fr
 import { selfSigned } from '../../lib/tls/pem.ts';
 import { isUsersOwn } from '../catalogue/example-images.ts';
 import { metadataOfImage, originOf } from '../catalogue/metadata.ts';
+import { sqlWire } from '../sql/wire.on-demand.ts';
 import { addressesInArguments, listenAt } from './bind-address.ts';
+import { MYSQL } from './database-images.ts';
 import { HEALTH_PATH, reportFailure } from './dependency-calls.ts';
 import { RELAY_PORT, relayResponse, socketMounts } from './docker-socket.ts';
 import { gapSentence } from './gap-sentence.ts';
@@ -76,6 +78,10 @@ export const standIn: Program<StandInState> = {
   timer: becomeReady,
   addressed: openAddressedPorts,
   followsExpose: (state) => state.followsExpose,
+  accept(context, _state, { connection, port }) {
+    if (port === MYSQL.port) context.sockets.write(connection, sqlWire().STAND_IN_GREETING, 'greeting');
+    return port === MYSQL.port;
+  },
   request(context, state, incoming) {
     const { request, connection } = incoming;
     const isPage = request.protocol === 'http' ? !HEALTH_PATH.test(pathOf(incoming)) : GATEWAYS.includes(request.body);

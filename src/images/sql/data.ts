@@ -38,6 +38,8 @@ export interface Type {
   readonly title: string;
   readonly bits?: number;
   readonly isUnsigned?: boolean;
+  /** The digits that MySQL shows of an integer. Programs take 1 for a boolean. */
+  readonly width?: number;
   /** The most characters or digits. */
   readonly length?: number;
   /** The digits after the point, of a decimal or of seconds. */
@@ -169,9 +171,12 @@ export const INIT_FILE = -1;
 
 export interface Connection {
   readonly id: number;
-  readonly user: string;
+  /** Empty before the login. */
+  user: string;
   database: string;
   settings: Settings;
+  /** Those that it has started with. */
+  defaults: Settings;
   /** After MySQL's `SET TRANSACTION`. */
   isNextRepeatable?: boolean;
   transaction?: Transaction;
@@ -187,6 +192,8 @@ export interface Script {
   readonly text: string;
   /** Present if a program's driver has sent it. */
   readonly values?: readonly (string | null)[];
+  /** The name of PostgreSQL's prepared statement, if it is one. */
+  readonly prepared?: string;
   /** Its driver for MySQL has `multipleStatements`. */
   readonly allowsSeveral?: boolean;
   /** Those of the statements that have run. */

@@ -135,12 +135,12 @@ function leadsBack({ connection, connections }: Session, start: number): boolean
 
 /** Checks a driver's query against its parameters. */
 function checkRequest(session: Session, statements: readonly string[]): void {
-  const { values = [], allowsSeveral } = session.script;
+  const { values = [], allowsSeveral, prepared } = session.script;
   if (isMysql(session)) {
     if (statements.length > 1 && !allowsSeveral) throw mysqlSyntaxError(statements[1]!, session.isMariaDb);
     return;
   }
-  if (values.length === 0) return;
+  if (prepared === undefined) return;
   if (statements.length > 1) throw new SqlError('42601', 'cannot insert multiple commands into a prepared statement');
   parse(session, statements[0]!);
   const tokens = statements[0]!.match(TOKENS.postgres)!;
@@ -151,7 +151,7 @@ function checkRequest(session: Session, statements: readonly string[]): void {
   if (count !== values.length)
     throw new SqlError(
       '08P01',
-      `bind message supplies ${values.length} parameters, but prepared statement "" requires ${count}`,
+      `bind message supplies ${values.length} parameters, but prepared statement "${prepared}" requires ${count}`,
     );
 }
 

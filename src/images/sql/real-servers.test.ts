@@ -11,10 +11,10 @@ const queriesOf = (name) =>
     .map((line) => line.split(' -- '))
     .map(([sql, values]) => [sql, JSON.parse(values ?? '[]')]);
 
-const REAL = {
-  async postgres(connectionString) {
+const CLIENTS = {
+  async postgres(login) {
     const { Client } = await import('pg');
-    const client = new Client({ connectionString, types: { getTypeParser: () => String } });
+    const client = new Client({ ...login, types: { getTypeParser: () => String } });
     await client.connect();
     const ask = (text, values) =>
       client.query({ text, values, rowMode: 'array' }).then(
@@ -23,9 +23,9 @@ const REAL = {
       );
     return { client, ask };
   },
-  async mariadb(uri) {
+  async mariadb(login) {
     const { createConnection } = await import('mysql2/promise');
-    const client = await createConnection({ uri, rowsAsArray: true, typeCast: (field) => field.string() });
+    const client = await createConnection({ ...login, rowsAsArray: true, typeCast: (field) => field.string() });
     const ask = (text) =>
       client.query(text).then(
         ([rows, fields]) =>
@@ -38,45 +38,26 @@ const REAL = {
   },
 };
 
-const texts = (rows) => rows.map((row) => row.map((cell) => (cell === null ? null : String(cell))));
-const countOf = (tag) => Number(/\d+$/.exec(tag)?.[0] ?? Number.NaN);
-
-const OURS = {
-  postgres: ({ ok, tag, columns, rows, code, message }) =>
-    ok
-      ? {
-          command: tag.split(' ')[0],
-          rowCount: Number.isNaN(countOf(tag)) ? null : countOf(tag),
-          columns,
-          rows: texts(rows),
-        }
-      : { code, message },
-  mariadb: ({ ok, tag, columns, rows, insertId = 0, changed = 0, mysql, message }) =>
-    !ok
-      ? { error: mysql ?? message }
-      : columns.length > 0
-        ? { columns, rows: texts(rows) }
-        : { affected: countOf(tag) || 0, insertId, changed },
-};
-
 /** MySQL and the versions of MariaDB word these differently, so only their numbers are compared. */
 const comparable = (answer) => (/^(1052|1054|1064|1292|1366)/.test(answer.error) ? answer.error.slice(0, 12) : answer);
 
 it.for(['postgres', 'mariadb'])('answers as %s does', async (name) => {
   const url = process.env[`RECORD_${name.toUpperCase()}`];
-  if (url) {
-    const { client, ask } = await REAL[name](url);
-    let recorded = '';
-    for (const query of queriesOf(name)) recorded += `${JSON.stringify(await ask(...query))}\n`;
-    writeFileSync(file(`${name}.jsonl`), recorded);
+  const answersOf = async (login) => {
+    const { client, ask } = await CLIENTS[name](login);
+    const answers = [];
+    for (const query of queriesOf(name)) answers.push(await ask(...query));
     await client.end();
+    return answers;
+  };
+  if (url) {
+    const answers = await answersOf(name === 'postgres' ? { connectionString: url } : { uri: url });
+    writeFileSync(file(`${name}.jsonl`), answers.map((answer) => `${JSON.stringify(answer)}\n`).join(''));
   }
-  const { query } = sqlServer(name).connect();
+  const simulated = await answersOf(sqlServer(name).login);
   const real = linesOf(`${name}.jsonl`).map((line) => JSON.parse(line));
-  const differences = queriesOf(name).flatMap(([sql, values], i) => {
-    const [ours, theirs] = [OURS[name](query(sql, values)), real[i]].map((answer) =>
-      JSON.stringify(comparable(answer)),
-    );
+  const differences = queriesOf(name).flatMap(([sql], i) => {
+    const [ours, theirs] = [simulated[i], real[i]].map((answer) => JSON.stringify(comparable(answer)));
     return ours === theirs ? [] : `${sql}\n  ours: ${ours}\n  real: ${theirs}`;
   });
   expect(differences.join('\n')).toBe('');

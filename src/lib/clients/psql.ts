@@ -10,11 +10,21 @@ import { identityOf } from '../accounts.ts';
 import { readOptions } from '../text/getopt.ts';
 import { type Client, type ClientIo, exitWithError, tcpCall, textCall } from './client.ts';
 
+/** A column's type, as `images/sql/data.ts` describes it, or the type of its elements. */
+export interface SqlField extends Partial<Record<'bits' | 'length' | 'scale' | 'width', number>> {
+  kind: string;
+  title: string;
+  isUnsigned?: boolean;
+  isArray?: boolean;
+  table?: string | undefined;
+}
+
 export interface SqlResult {
   tag: string;
   columns: string[];
   /** For each column, such as `int`, `bigint`, `timestamptz` or `text[]`. */
   types?: string[];
+  fields?: readonly SqlField[] | undefined;
   rows: (string | number | null)[][];
   /** MySQL's first new serial number, and how many rows its `UPDATE` has really changed. */
   insertId?: number;
@@ -25,16 +35,6 @@ export interface SqlResult {
 export type SqlErrorFields = Partial<
   Record<'code' | 'detail' | 'position' | 'table' | 'column' | 'constraint' | 'gap', string>
 >;
-
-/** What a program's driver sends with each query. `values` are PostgreSQL's parameters. */
-export interface DriverHeader {
-  dialect: 'postgres' | 'mysql';
-  user: string;
-  database: string;
-  password: string;
-  values: (string | null)[];
-  allowsSeveral?: boolean | undefined;
-}
 
 /** An error's `message` is in PostgreSQL's words. `mysql` has MySQL's, as `1146 (42S02): ...`. */
 export type SqlOutcome =

@@ -40,6 +40,8 @@ export class AdaptiveReplay {
   /** From recorded ids of requests and connections to those of this run. */
   readonly #ids = new Map<number, number>();
   readonly #pending = new Map<number, Pending>();
+  /** The saved times of the network calls that have no answer yet. */
+  readonly #calls = new Map<number, Micros>();
   /** By host: a rejection that counts as a difference if the client turns out to have gone on as after a success. */
   readonly #doubtful = new Map<string, ReplayDifference>();
   #next: number;
@@ -63,6 +65,7 @@ export class AdaptiveReplay {
     for (let input = inputs[this.#next]; input && input.at + this.#delay <= until; input = inputs[this.#next]) {
       this.#advance(input.at + this.#delay);
       if (input.kind === 'request') this.#awaitEarlierAnswers(input);
+      if (input.kind === 'connect') this.#awaitEarlierCall(input);
       this.#put(input);
       this.recorded.set(++this.#next, this.#branch.recording.inputs.length);
     }
@@ -96,6 +99,16 @@ export class AdaptiveReplay {
     }
   }
 
+  /** A loop makes its next call when the last one is answered, which a slower program must not overtake. */
+  #awaitEarlierCall(next: RecordedInput): void {
+    const { world } = this.#branch;
+    for (const [id, at] of this.#calls) if (next.at - at > PATIENCE.read) this.#calls.delete(id);
+    // Several open calls were made in parallel.
+    if (this.#calls.size !== 1 || [...this.#calls.values()][0] === next.at) return;
+    const limit = world.now + PATIENCE.read;
+    while (this.#calls.size > 0 && world.now < limit) this.#advance(limit, true);
+  }
+
   #put(recorded: RecordedInput): void {
     const { world, recording } = this.#branch;
     // The steering of an earlier replay is part of the decisions that this one follows.
@@ -113,6 +126,7 @@ export class AdaptiveReplay {
       this.#ids.set(input.id, id);
       recording.note(world, { ...input, id });
       if (recorded.kind === 'request') this.#sent(id, recorded);
+      else this.#calls.set(id, recorded.at);
     } else if (input.kind === 'fault') {
       // The previous move of a hold may take longer than it did.
       world.finishMove();
@@ -139,6 +153,7 @@ export class AdaptiveReplay {
   }
 
   #receive(reply: WorldReply): void {
+    this.#calls.delete(reply.id);
     const pending = this.#pending.get(reply.id);
     if (!pending) return;
     const { recorded, lacksObject } = pending;

@@ -287,6 +287,7 @@ const TRANSLATIONS: { [Name in NodeName]?: (scope: Scope, fields: NodeOf<Name>) 
   },
   SQLValueFunction({ session }, { op = '' }) {
     if (/USER|ROLE/.test(op)) return constant(session.connection.user + (isMysql(session) ? '@%' : ''), TEXT);
+    if (op === 'SVFOP_CURRENT_SCHEMA') return functionCall(session, 'current_schema', []);
     if (op.startsWith('SVFOP_CURRENT_TIMESTAMP')) return now(session);
     const type = { SVFOP_CURRENT_DATE: DATE, SVFOP_LOCALTIMESTAMP: TIMESTAMP, SVFOP_LOCALTIME: TIME }[op as string];
     return cast(session, now(session), type ?? lacking(op.replace('SVFOP_', '')));

@@ -94,6 +94,17 @@ const setSerial = binary((session, name, last) =>
   }),
 );
 
+const connectionId = nullary(({ connection }) => constant(connection.id, INT));
+
+const signal = (ends: 'statement' | 'session'): Definition =>
+  unary((session, pid) =>
+    volatile(session, BOOL, [cast(session, pid, INT)], (id) =>
+      id === null
+        ? null
+        : Number(session.connections.has(Number(id)) && session.signals.push({ id: Number(id), ends }) > 0),
+    ),
+  );
+
 const database = nullary((session) => constant(session.connection.database || null, TEXT));
 const random = nullary((session) => volatile(session, FLOAT, [], () => session.random()));
 
@@ -124,6 +135,10 @@ const OTHER_FUNCTIONS: Definitions = {
   postgres: {
     ...ADVISORY_LOCKS,
     current_database: database,
+    current_schema: nullary(() => constant('public', TEXT)),
+    pg_backend_pid: connectionId,
+    pg_cancel_backend: signal('statement'),
+    pg_terminate_backend: signal('session'),
     to_regclass: unary((session, name) =>
       strict(
         session,
@@ -150,6 +165,7 @@ const OTHER_FUNCTIONS: Definitions = {
   },
   mysql: {
     'database schema': database,
+    connection_id: connectionId,
     rand: random,
     uuid,
     ifnull: coalesce,

@@ -9,6 +9,8 @@ import { asJson, computed, constant, type Term } from './terms.ts';
 
 export interface Field extends Term {
   readonly name: string;
+  /** The item of `FROM` whose column it is. */
+  readonly table?: string;
   /** `USING` has merged it with another, so that only its full name reaches it. */
   isHidden?: boolean;
 }

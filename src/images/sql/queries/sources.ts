@@ -35,6 +35,7 @@ export function addSource(
   const fields = columns.map((column, i) => ({
     ...settled({ sql: `${alias}.c${i}`, type: column.type }),
     name: names[i] ?? column.name,
+    table: name,
   }));
   scope.sources.push({ name, fields, ...(table && { stored: { table, alias } }) });
   return `${item} ${alias}`;

@@ -37,7 +37,12 @@ import {
 } from './rows.ts';
 import { shortcut } from './shortcuts.ts';
 
-function resultOf(session: Session, tag: string, fields: readonly Column[], rows: readonly Row[]): SqlResult {
+function resultOf(
+  session: Session,
+  tag: string,
+  fields: readonly Pick<Field, 'name' | 'type' | 'table'>[],
+  rows: readonly Row[],
+): SqlResult {
   const types = fields.map(({ type }) => (type.kind === 'unknown' ? TEXT : type));
   return {
     tag,
@@ -46,6 +51,10 @@ function resultOf(session: Session, tag: string, fields: readonly Column[], rows
       ({ element, ...type }) =>
         `${(element ?? type).bits === 64 ? 'bigint' : (element ?? type).kind}${element ? '[]' : ''}`,
     ),
+    // Only a program's driver needs these.
+    fields:
+      session.script.values &&
+      types.map((type, i) => ({ ...(type.element ?? type), isArray: type.kind === 'array', table: fields[i]!.table })),
     rows: rows.map((row) => types.map((type, i) => shown(session, row[i]!, type))),
   };
 }

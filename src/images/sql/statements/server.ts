@@ -66,20 +66,17 @@ const STATEMENTS: readonly Statement[] = [
     (session, [, scope, level = '']) => setIsolation(session, scope, level),
   ],
   [/^SET (.*)$/is, (session, [, list = '']) => set(session, list)],
-  [/^RESET (?!all$)(\w+)$/, reset, 'postgres'],
+  [/^RESET (?!all$)(\w+)$/i, reset, 'postgres'],
   [/^START TRANSACTION (?:READ WRITE|(WITH CONSISTENT SNAPSHOT))$/i, startTransaction, 'mysql'],
   [/^(LOCK TABLES) [\w-]+ WRITE$|^UNLOCK TABLES$/i, lockTables, 'mysql'],
+  [/^KILL (?:(QUERY) |CONNECTION )?(\d+)$/i, kill, 'mysql'],
   [/^\\echo\b ?(.*)$/, (_, [, text = '']) => done(text), 'postgres'],
   [
     /^SHOW (?:(GLOBAL|SESSION) )?VARIABLES LIKE '([\w%]+)'$/i,
     (session, [, scope, like = '']) => showVariables(session, scope, like),
     'mysql',
   ],
-  [
-    /^SHOW (?:GLOBAL )?STATUS LIKE 'Uptime'$/i,
-    ({ uptime }) => ({ tag: '', columns: ['Variable_name', 'Value'], rows: [['Uptime', uptime]] }),
-    'mysql',
-  ],
+  [/^SHOW (?:GLOBAL )?STATUS LIKE '(Uptime|Threads_connected)'$/i, showStatus, 'mysql'],
   [/^SHOW (\w+)$/i, (session, [, name = '']) => show(session, name), 'postgres'],
   [/^SHOW TRANSACTION ISOLATION LEVEL$/i, (session) => show(session, 'transaction_isolation'), 'postgres'],
   [/^SELECT (@@.*)$/i, (session, [, list = '']) => selectSettings(session, list), 'mysql'],
@@ -97,6 +94,17 @@ function listTables(session: Session): SqlResult {
 }
 
 const show = (session: Session, name: string): SqlResult => column(name, [shownSetting(session, name)]);
+
+function showStatus({ uptime, connections }: Session, [, name = '']: RegExpExecArray): SqlResult {
+  const row = /^uptime/i.test(name) ? ['Uptime', uptime] : ['Threads_connected', connections.size];
+  return { tag: '', columns: ['Variable_name', 'Value'], rows: [row] };
+}
+
+function kill({ connections, signals }: Session, [, query, id]: RegExpExecArray): SqlResult {
+  if (!connections.has(Number(id))) throw new SqlError('42704', '', `1094 (HY000): Unknown thread id: ${id}`);
+  signals.push({ id: Number(id), ends: query ? 'statement' : 'session' });
+  return done('');
+}
 
 function reset(session: Session, [, name = '']: RegExpExecArray): SqlResult {
   assign(session, '', name, null);

@@ -6,6 +6,7 @@ import { done, isMysql, type Session } from '../session.ts';
 import { globalSetting, ISOLATION, knownSettings, settingOf } from '../settings.ts';
 import { begin, commit } from '../store/transactions.ts';
 import { lacking } from '../syntax/parse.ts';
+import { BIGINT, TEXT } from '../values/types.ts';
 
 const ALIASES: Readonly<Record<string, string>> = {
   tx_isolation: 'transaction_isolation',
@@ -32,7 +33,11 @@ export function assign(session: Session, scope: string, given: string, text: str
   const { connection } = session;
   const name = nameOf(given);
   const isGlobal = /^global$/i.test(scope);
-  const value = checkedSetting(session, name, text ?? globalSetting(session, name) ?? '');
+  const value = checkedSetting(
+    session,
+    name,
+    text ?? (isMysql(session) ? globalSetting(session, name) : ownValue(connection.defaults, name)) ?? '',
+  );
   if (knownSettings(session)[name]!.isGlobal && !(isGlobal && isMysql(session)))
     throw new SqlError(
       '55P02',
@@ -104,7 +109,8 @@ export function selectSettings(session: Session, list: string): SqlResult {
     .map((item) => /^(@@(?:(\w+)\.)?(\w+))(?: (?:AS )?(\w+))?$/i.exec(item) ?? lacking());
   const cells = items.map(([, , scope, name]) => shownSetting(session, name!, scope));
   const row = cells.map((cell, i) => (/^\d+$/.test(cell) && items[i]![3] !== 'version' ? Number(cell) : cell));
-  return { tag: '', columns: items.map(([, title, , , alias]) => alias ?? title!), rows: [row] };
+  const fields = row.map((cell) => (typeof cell === 'number' ? BIGINT : TEXT));
+  return { tag: '', columns: items.map(([, title, , , alias]) => alias ?? title!), fields, rows: [row] };
 }
 
 /** MySQL's `SHOW VARIABLES`, which knows only the simulated settings and those that a flag has given. */

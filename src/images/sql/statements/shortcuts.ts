@@ -84,7 +84,7 @@ export function shortcut(
   for (const row of rows) spend(session, stepsFor(row));
   const fields = targets.map(({ name: alias, place }, i) => {
     const column = table.columns[place] ?? { name: titles[i] ?? 'count', type: BIGINT };
-    return { name: alias ?? column.name, type: column.type };
+    return { name: alias ?? column.name, type: column.type, table: place < 0 ? undefined : table.name };
   });
   return { fields, rows };
 }

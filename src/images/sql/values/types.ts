@@ -63,7 +63,8 @@ const TYPES = {
     jsonb: JSONB,
   }),
   mysql: byName({
-    'tinyint bool boolean': integer('tinyint', 8),
+    tinyint: integer('tinyint', 8),
+    'bool boolean': { ...integer('tinyint', 8), width: 1 },
     'smallint year': SMALLINT,
     mediumint: integer('mediumint', 24),
     'int integer': INT,
@@ -116,7 +117,7 @@ function modified(session: Session, type: Type, given: TypeName): Type {
   if (type.kind === 'numeric') return { ...type, length: first, scale: second };
   if (type.kind.startsWith('time')) return { ...type, scale: Math.min(first, 6) };
   if (type === VARCHAR || type === CHAR) return { ...type, length: first };
-  if (isMysql(session) && second === 0) return type;
+  if (isMysql(session) && second === 0) return type.kind === 'int' ? { ...type, width: first } : type;
   if (isMysql(session) || type === INTERVAL) throw new NotSimulated(`this form of the type ${type.title}`);
   throw new SqlError('42601', `type modifier is not allowed for type "${type.title}"`);
 }

@@ -42,6 +42,16 @@ Error.prepareStackTrace = (error, sites) => {
   return Error.prototype.toString.call(error) + (frames || '\n    at node:internal');
 };
 
+// V8 writes a stack when it is first read, so it has a name that was set after the error was made, as `pg` sets it.
+Object.defineProperty(Error.prototype, 'name', {
+  get: () => 'Error',
+  set(this: Error, value: unknown) {
+    Object.defineProperty(this, 'name', { value, writable: true, enumerable: true, configurable: true });
+    if (typeof value === 'string' && typeof this.stack === 'string')
+      this.stack = this.stack.replace(/^Error\b/, () => value);
+  },
+});
+
 /** Returns the line of the program in which an error arose, as Node.js prints it above an uncaught one. */
 export function excerptOf(stack: string): string {
   const [, file = '', line, column] = /^ {4}at (?:.* \()?(.+):(\d+):(\d+)\)?$/m.exec(stack) ?? [];
