@@ -62,7 +62,8 @@ const ENDED_IN = {
   uncheckedHashesAndNames: 17,
   /**
    * Redis read its snapshot despite `appendonly`, took no timed snapshots, and accepted any value for either. `psql` and
-   * `mysql` succeeded although they had skipped a statement.
+   * `mysql` succeeded although they had skipped a statement. A daemon did not apply `.dockerignore`. In a container, a
+   * missing last operand was 0, and `node --test` did not run with options, with patterns or in the root folder.
    */
   lenientDefaults: 18,
   /**

@@ -38,7 +38,7 @@ export const isOverrideName = (path: string): boolean => /override[^/]*$/i.test(
 /** The files and variables that an import did not keep. They are never saved. */
 export interface LeftOut {
   unused: string[];
-  /** Files of a bind-mounted folder that `.gitignore` names. */
+  /** Files that `.gitignore` names, or the `.dockerignore` of their build. */
   ignored: string[];
   /** Files of a bind-mounted folder that look like credentials. */
   credentials: string[];

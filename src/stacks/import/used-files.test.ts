@@ -36,6 +36,20 @@ test.each([
   );
 });
 
+test("leaves out what a build's .dockerignore names, unless it is the Dockerfile or mounted", () => {
+  const files = {
+    's.yml': web('build: app\n    volumes: ["./app/docs:/docs"]'),
+    'app/.dockerignore': '*\n!*.js\n',
+    'app/Dockerfile': 'FROM node:26\nCOPY . .\nCMD ["node", "app.js"]\n',
+    ...empty('app/app.js app/customers.csv app/docs/a'),
+  };
+  const { start, leftOut } = plan({ files, onlyUsed: true, buildsCode: true });
+  expect(leftOut.ignored).toEqual(['app/customers.csv']);
+  expect(start.imported.ownFiles.toSorted().join(' ')).toBe(
+    'app/.dockerignore app/Dockerfile app/app.js app/docs/a s.yml',
+  );
+});
+
 test('follows nested and negated rules of .gitignore', () => {
   const files = {
     's.yml': web('volumes: ["./[a]:/a"]'),

@@ -1,6 +1,8 @@
 /** Reduces a project's folder to the files and variables that its stack uses, so that saved work holds nothing else. */
 import { writeDotEnv } from '../../cli/compose/project/dot-env.ts';
+import { ignoreRulesOf } from '../../docker/docker-ignore.ts';
 import { isCredentialFile } from '../../lib/credential-names.ts';
+import { tryParse } from '../../lib/go-template/parse-result.ts';
 import { isWithin } from '../../protocol/host-files.ts';
 import type { LeftOut } from '../../protocol/import.ts';
 import type { StartHost } from '../../protocol/start.ts';
@@ -18,8 +20,8 @@ import { EXAMPLE_SUFFIXES } from './supply-variables.ts';
 const CONFIGURATION = /\.(conf|cfg|toml|ya?ml|template|sh)$/;
 
 /**
- * Keeps the files that the stack names, bind-mounts or builds from, but no credentials and nothing in `.gitignore`.
- * `keptFiles` come from an earlier import, and always stay.
+ * Keeps the files that the stack names, bind-mounts or builds from, but no credentials and nothing in `.gitignore`
+ * or `.dockerignore`. `keptFiles` come from an earlier import, and always stay.
  */
 export function usedFiles(
   project: Project,
@@ -37,6 +39,7 @@ export function usedFiles(
     mounts.map(([source]) => source),
   );
   const isIgnored = gitIgnores(project.files);
+  const contexts = builds.map((build) => contextOf(build, project.files));
   const files = new Map<string, string>();
   const leftOutTexts = new Map<string, string>();
   const withheld = new Map<string, Reader[]>();
@@ -64,9 +67,14 @@ export function usedFiles(
       leftOutTexts.set(key, writeDotEnv(unused));
       names.variables.push(...unused.map(([name]) => name));
     } else {
-      const isSource = builds.some((build) => key.startsWith(prefixOf(build)) || key === build.dockerfile);
-      const isUnused = readers.length === 0 && !isSource;
-      const reason = isUnused ? 'unused' : isCredentialFile(key, text) ? 'credentials' : isIgnored(key) && 'ignored';
+      const roles = contexts.flatMap((roleOf) => roleOf(key) ?? []);
+      const isUnused = readers.length === 0 && roles.length === 0;
+      const isSkipped = isIgnored(key) || (readers.length === 0 && !roles.includes('source'));
+      const reason = isUnused
+        ? 'unused'
+        : isCredentialFile(key, text)
+          ? 'credentials'
+          : isSkipped && !roles.includes('instructions') && 'ignored';
       if (!reason || keptFiles.has(key)) files.set(key, text);
       else {
         names[reason].push(key);
@@ -88,6 +96,23 @@ export function usedFiles(
     names.placeholders.push(key);
   }
   return { files, leftOut: { ...names, texts: Object.fromEntries(leftOutTexts) } };
+}
+
+/** Returns a function that says what a file is to a build. It gives null for a file outside the context. */
+function contextOf(build: Build, files: Files): (key: string) => 'instructions' | 'source' | 'ignored' | null {
+  const prefix = prefixOf(build);
+  const { ignores, buildFiles } = ignoreRulesOf(build.dockerfile.slice(prefix.length), (path) =>
+    files.get(prefix + path),
+  );
+  return (key) => {
+    if (key === build.dockerfile) return 'instructions';
+    if (!key.startsWith(prefix)) return null;
+    const path = key.slice(prefix.length);
+    if (buildFiles.includes(path)) return 'instructions';
+    // The build reports an invalid pattern. Until it is fixed, any file may be meant.
+    const isIgnored = tryParse(() => ignores(path));
+    return isIgnored.ok && !isIgnored.value ? 'source' : 'ignored';
+  };
 }
 
 /** Returns the files that the stack names: `whole` ones are kept as they are, and `envFiles` without comments. */

@@ -62,8 +62,8 @@ export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFile
   };
 }
 
-/** Returns true for `.env` and `.gitignore`, which are read even beyond the limits on all files together. */
-const isEssential = (path: string): boolean => /(^|\/)\.(env|gitignore)$/.test(path);
+/** Returns true for `.env` and the ignore files, which are read even beyond the limits on all files together. */
+const isEssential = (path: string): boolean => /(^|\/)\.(env|gitignore)$|\.dockerignore$/.test(path);
 
 /** Orders files so that a limit cuts off the least needed: stack and env files first, then by depth, vendored last. */
 function rankOf(path: string): number {
@@ -73,7 +73,7 @@ function rankOf(path: string): number {
 }
 
 /**
- * Rejects instead of skipping the file. Without `.env` a stack would run with other values, and without `.gitignore`
+ * Rejects instead of skipping the file. Without `.env` a stack would run with other values, and without an ignore file
  * private files would be kept.
  */
 async function readEssential(path: string, file: Blob | null): Promise<string> {

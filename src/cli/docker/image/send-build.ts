@@ -1,16 +1,18 @@
 /**
  * Collects a build context and sends it to the daemon.
  * Source: `cli: cli/command/image/build.go`, `cli/command/image/build/context.go`.
- * Simplified: the context must be a local directory, and `.dockerignore` entries are matched literally.
+ * Simplified: the context must be a local directory.
  */
 
+import { ignoreRulesOf, withoutIgnored } from '../../../docker/docker-ignore.ts';
 import { ARCHIVE_TYPE, type Archive, type ArchiveEntry } from '../../../lib/archive.ts';
+import { tryParse } from '../../../lib/go-template/parse-result.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import type { CancelSignal } from '../../../protocol/api.ts';
 import { resolvePath } from '../../../shell/os/paths.ts';
 import type { OutputStream, Process } from '../../../shell/process.ts';
 import { HOME } from '../../../shell/shell.ts';
-import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
+import { type ParseResult, unparsable } from '../../flags/flag.ts';
 import { archiveBytes, entriesOf } from '../archive-file.ts';
 import type { RequestParts } from '../client.ts';
 import { awaitTransfer, type DockerClient } from '../client.ts';
@@ -37,17 +39,15 @@ export function readBuildContext(process: Process, path: string, dockerfile: str
     );
   if (!dockerfilePath.startsWith(folder === '/' ? '/' : `${folder}/`))
     return unparsable(`unable to prepare context: the Dockerfile (${dockerfilePath}) must be within the build context`);
-  const skipped = (files.read(`${folder}/.dockerignore`) ?? '')
-    .split('\n')
-    .map((line) => line.trim().replace(/^\/|\/$/g, ''))
-    .filter((line) => line !== '' && !line.startsWith('#'));
   // Simplified: a build in the home directory leaves out `~/examples`, which would be stored in every link.
-  if (folder === HOME && !`${dockerfilePath}\n${files.read(dockerfilePath)}`.includes('examples'))
-    skipped.push('examples');
-  return parsed({
-    entries: entriesOf(files, folder, '', skipped),
-    dockerfile: dockerfilePath.slice(folder === '/' ? 1 : folder.length + 1),
-  });
+  const skipsExamples = folder === HOME && !`${dockerfilePath}\n${files.read(dockerfilePath)}`.includes('examples');
+  const entries = entriesOf(files, folder, '', skipsExamples ? ['examples'] : []);
+  const name = dockerfilePath.slice(folder === '/' ? 1 : folder.length + 1);
+  const { ignores, buildFiles } = ignoreRulesOf(name, (file) => files.read(resolvePath(folder, file)));
+  return tryParse(() => ({
+    entries: withoutIgnored(entries, (file) => ignores(file) && !buildFiles.includes(file)),
+    dockerfile: name,
+  }));
 }
 
 /** The line that says how much is sent. */

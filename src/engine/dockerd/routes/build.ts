@@ -6,6 +6,7 @@
  */
 
 import { validateBehaviourLabels } from '../../../docker/behaviour/labels.ts';
+import { ignoreRulesOf, withoutIgnored } from '../../../docker/docker-ignore.ts';
 import { parseImageReference } from '../../../docker/image-reference.ts';
 import { type ArchiveEntry, isArchive } from '../../../lib/archive.ts';
 import { ownValue } from '../../../lib/go-template/own-value.ts';
@@ -64,7 +65,8 @@ export const buildImage: Route = {
     const { body } = call.request;
     const entries = isArchive(body) ? body.entries : [];
     const path = query.dockerfile || 'Dockerfile';
-    const text = entries.find((entry) => entry.path === path)?.text ?? null;
+    const read = (file: string): string | null => entries.find((entry) => entry.path === file)?.text ?? null;
+    const text = read(path);
     if (text === null) throw invalidParameter(`Cannot locate specified Dockerfile: ${path}`);
     const { images, earlier } = daemon.host.runtime;
     const isEarlier = earlier.includes('standInCode');
@@ -78,10 +80,14 @@ export const buildImage: Route = {
     const scope = initialScope(pairsIn(query.buildargs), platforms, mark, isEarlier);
     const plan = tryParse(() => planBuild(instructions, query.target ?? '', scope));
     if (!plan.ok) throw invalidParameter(plan.message);
+    // The client has sent the Dockerfile and `.dockerignore` even if that names them.
+    const { ignores } = ignoreRulesOf(path, earlier.includes('lenientDefaults') ? () => null : read);
+    const files = tryParse(() => withoutIgnored(entries, ignores));
+    if (!files.ok) throw invalidParameter(files.message);
     const build: Build = {
       ...plan.value,
       ...scope,
-      files: entries,
+      files: files.value,
       tags,
       isQuiet: isTrue(query.q),
       usesCache: !isTrue(query.nocache),

@@ -149,7 +149,7 @@ function Review({ plan: { start, notes, leftOut } }: { plan: ImportPlan }): JSX.
 function LeftOutList({ leftOut }: { leftOut: LeftOut }): JSX.Element | null {
   const rows: NameRow[] = [
     [t`Possible credentials`, leftOut.credentials],
-    [t`Named in .gitignore`, leftOut.ignored],
+    [t`Named in .gitignore or .dockerignore`, leftOut.ignored],
     [t`Replaced by a placeholder`, leftOut.placeholders],
     [t`Unused variables`, leftOut.variables],
     [t`Unused files`, leftOut.unused],
