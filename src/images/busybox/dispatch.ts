@@ -17,7 +17,7 @@ import { begin } from './script-client.ts';
 import { readLine, startReading, takeAllInput } from './script-input.ts';
 import { current, give, type ScriptState } from './script-state.ts';
 import { BUILTINS, type Call, isBuiltin, isShell, scriptArguments, startShell, xargs } from './shell-builtins.ts';
-import { childContext, isDash, pushFrame } from './shell-state.ts';
+import { childContext, isDash, noteSkipped, pushFrame } from './shell-state.ts';
 import { inputSource } from './shell-streams.ts';
 import { SMALL_COMMANDS } from './small-commands.ts';
 import { awaitFiles, startFollowing } from './tail-follow.ts';
@@ -110,6 +110,7 @@ function launch(context: ProgramContext, state: ScriptState, words: readonly str
   const isBackground = Boolean(current(state).background);
   if (!context.launcher) return give(context, state, cannotRun(context, words[0]!, 'absent'));
   const result = context.launcher.start({ words, env: context.config.env, isBackground, isFirst: becomesFirst(state) });
+  if (result === 'skipped') noteSkipped(state);
   if (result !== 'background' || !isBackground) return result === 'foreground' ? 'wait' : 0;
   if (context.earlier.includes('lenientConnections')) return sendToBackground(context, state, 'wait');
   state.job = { status: null, isLatest: true, awaited: null };

@@ -9,7 +9,7 @@ import { execsLast } from './first-process.ts';
 import type { ZeroStream } from './memory-hog.ts';
 import type { Listener } from './netcat-listener.ts';
 import { isShell, optionsOfShell, type Reader, shellOptions } from './shell-builtins.ts';
-import { initialShell, type ShellState, topFrame } from './shell-state.ts';
+import { initialShell, noteSkipped, type ShellState, topFrame } from './shell-state.ts';
 import { writeTo } from './shell-streams.ts';
 import { compileCommand, compileScript, type SimpleCommand } from './shell-syntax.ts';
 import { type InputState, initialInput } from './terminal-input.ts';
@@ -96,6 +96,7 @@ export function current(state: ScriptState): SimpleCommand {
 /** Prints a finished command's output and sets its exit status. Returns the time that it took, which is 0. */
 export function give(context: ProgramContext, state: ScriptState, { code, out, err, notes, fact }: Output): 0 {
   state.status = code;
+  if (fact === 'skipped') noteSkipped(state);
   if (notes) context.write('stderr', notes, fact);
   if (out !== '') write(context, state, 'stdout', out);
   if (err !== '') write(context, state, 'stderr', err);

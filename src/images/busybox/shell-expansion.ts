@@ -89,6 +89,7 @@ function partValue(context: ProgramContext, state: ShellState, part: WordPart, i
       return String(calculate(context, state, expandText(context, state, part.expression)));
     case 'unsimulated':
       noteIgnored(context, part.what);
+      state.lacksOutput = true;
       return '';
     case 'parameter':
       return parameterValue(context, state, part);
@@ -103,6 +104,16 @@ export function calculate(context: ProgramContext, state: ShellState, expression
     evaluateArithmetic(expression, {
       get: (name, subscript) => variableOf(context, state, scalar(name, subscript)) ?? '',
       set: (name, subscript, value) => void (state.scope.variables[scalar(name, subscript)] = value),
+      // Simplified: the operand may be the output of a command that is not simulated, so the script goes on.
+      excusesOperand() {
+        if (context.earlier.includes('lenientDefaults')) return true;
+        if (state.lacksOutput)
+          context.log(
+            'stderr',
+            'swarmscope: a missing operand counts as 0, because a command before it was not simulated.',
+          );
+        return state.lacksOutput === true;
+      },
       fail: failArithmetic,
     }),
   );

@@ -74,6 +74,12 @@ export interface ShellState {
   checksStatus: boolean;
   /** The server that it has started with `&`. */
   job?: Job;
+  /** The script may have read the output of a command that is not simulated, and found it empty. */
+  lacksOutput?: true;
+}
+
+export function noteSkipped(state: ShellState): void {
+  if (typeof state.sinks.stdout === 'object') state.lacksOutput = true;
 }
 
 export interface Job {

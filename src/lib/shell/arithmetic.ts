@@ -1,8 +1,6 @@
 /**
  * Evaluates the expanded text of `$(( ))` for hosts and containers: 64-bit integers with C's operators. A variable's
  * value may itself be an expression. Source: bash(1), ARITHMETIC EVALUATION.
- *
- * Simplified: a missing last operand is 0, because it may be the output of a command that is not simulated.
  */
 import { type Later, type Steps, wait } from '../text-tools/tool.ts';
 
@@ -13,6 +11,8 @@ export type ArithmeticProblem =
 export interface ArithmeticScope {
   get(name: string, subscript: string | null): Later<string | undefined>;
   set(name: string, subscript: string | null, value: string): Later<void>;
+  /** Asked if the last operand is missing. Returns true if it counts as 0. */
+  excusesOperand?(): boolean;
   /** Throws the error in the shell's own words. */
   fail(problem: ArithmeticProblem, token: string): never;
 }
@@ -68,6 +68,7 @@ class Evaluator {
 
   *whole(): Steps<bigint> {
     if (++this.used.texts > MAX_TEXTS) this.scope.fail('recursion', this.text);
+    if (this.text === '') return 0n;
     const value = yield* this.expression(0, true);
     this.expect(/^$/);
     return value;
@@ -104,7 +105,7 @@ class Evaluator {
   }
 
   private *operand(mayAssign: boolean, isLive: boolean): Steps<bigint> {
-    if (this.rest === '') return 0n;
+    if (this.rest === '' && this.scope.excusesOperand?.()) return 0n;
     // Before anything but a name, `--` is two signs.
     if (/^(\+\+|--)?\s*[A-Za-z_]/.test(this.rest)) return yield* this.variable(mayAssign, isLive);
     const sign = this.take(/^[-+!~]/);
