@@ -60,8 +60,10 @@ const WORD = /(?:[^\s'"]|'[^']*'|"[^"]*")+/g;
 export function simpleCommandsOf(script: string): string[][] | null {
   const commands: string[][] = [[]];
   for (const word of script.match(WORD) ?? []) {
+    // Simplified: the patterns of `node --test` are left to it, so that `**` also works without quotes.
+    const special = commands.at(-1)!.includes('--test') ? /[|&;<>()]/ : /[|&;<>()*]/;
     if (word === '&&') commands.push([]);
-    else if (/[$`\\]/.test(word.replace(/'[^']*'/g, '')) || /[|&;<>()*]/.test(word.replace(/'[^']*'|"[^"]*"/g, '')))
+    else if (/[$`\\]/.test(word.replace(/'[^']*'/g, '')) || special.test(word.replace(/'[^']*'|"[^"]*"/g, '')))
       return null;
     else commands.at(-1)!.push(word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'));
   }

@@ -14,7 +14,7 @@ import { mayExist } from './missing-files.ts';
 import { installationOf, installedVersion, manifestIn, type Place, textsOf } from './packages.ts';
 import { lacksProgram, mayHavePackagePrograms, mountsProject, unknownNpmCommand } from './start-errors.ts';
 import { hasSyntaxError } from './syntax-check.ts';
-import { testFilesOf } from './test-files.ts';
+import { testFilesOf, testRunOf } from './test-files.ts';
 
 const INIT = /^(tini|dumb-init)$/;
 const NPM_SCRIPT =
@@ -101,10 +101,17 @@ function stepsOf(
   // Simplified: an `ENTRYPOINT` that is absent also exits so, where Docker refuses to start it.
   if (!isSource && isAbsent) return [{ fails: `sh: ${path}: not found\n`, code: 127 }];
   if (!isSource && !/^node(js)?$/.test(name)) return unknown;
-  if (!isSource && args[0] === '--test') {
-    const tests = testFilesOf(place.files, args.slice(1));
-    if (!tests || (tests.length === 0 && mayExist(place, '/'))) return unknown;
-    const steps = tests.map((file) => stepsOf(place, [path, file], env, depth));
+  const testRun = !isSource && testRunOf(args);
+  if (testRun) {
+    const version = Number.parseInt(originOf(place.image!).tag, 10);
+    const tests = testFilesOf(place.files, testRun.patterns, version);
+    const isAtRoot = place.files.resolve('.') === '/';
+    if (tests.length === 0 && (isAtRoot || mayExist(place, '/'))) return unknown;
+    // Earlier releases ran tests only without options, and found none in the root folder.
+    const files = args.slice(1);
+    const isPlain = files.length > 0 ? files.every((file) => place.files.read(file) !== null) : !isAtRoot;
+    if (place.earlier.includes('lenientDefaults') && !(args[0] === '--test' && isPlain)) return unknown;
+    const steps = tests.map((file) => stepsOf(place, [path, ...testRun.options, file], env, depth));
     return steps.find((one) => !Array.isArray(one)) ?? (steps as PlanStep[][]).flat();
   }
   const command = nodeCommandOf(isSource ? argv : args, (file) => place.files.resolve(file));
@@ -158,7 +165,7 @@ function scriptSteps(
       // npm hands the script to `sh -c`. See `busybox/first-process.ts`.
       const replacesShell =
         words.find((word) => !/^\w+=/.test(word)) === 'exec' || (words === commands.at(-1) && !hasDash(place));
-      if (steps.push(...(replacesShell ? more : more.map(shielded))) > MOST_STEPS)
+      if (steps.push(...(replacesShell ? more : more.map(shielded))) > MOST_STEPS && !words.includes('--test'))
         return { is: 'command', command: script };
     }
   }

@@ -41,7 +41,15 @@ test.each([
     0,
     /✔ one.*✔ two(?!.*assumed)/,
   ],
-  ["test('mocks', (t) => assert(!t.mock.fn()));", 0, /tests have not run/],
+  ["test('slow', { timeout: 50 }, () => new Promise((done) => setTimeout(done, 100)));", 1, /timed out after 50ms/],
+  ["test('calls', (t) => { const f = t.mock.fn(); f(1); assert.equal(f.mock.callCount(), 2); });", 1, /✖ calls/],
+  [
+    `test('mocks', (t) => { t.mock.method(Math, 'abs', () => 7); assert.equal(Math.abs(1), 7); assert.deepEqual(Math.abs.mock.calls[0].arguments, [1]); });
+    test('restores', () => assert.equal(Math.abs(1), 1));`,
+    0,
+    /✔ mocks.*✔ restores/,
+  ],
+  ["test('timers', (t) => t.mock.timers.enable());", 0, /tests have not run/],
 ])('node --test with %s', async (source, exit, output) => {
   const files = {
     'package.json': '{"scripts": {"test": "node --test"}}',
@@ -49,6 +57,33 @@ test.each([
     'test/sum.js': HEAD + source,
   };
   expect(await build('RUN npm test', files)).toMatchObject({ exit, screen: expect.stringMatching(output) });
+});
+
+const FAILING = `import { test } from 'node:test';\nimport assert from 'node:assert/strict';\ntest('adds', () => assert.equal(1, 2));`;
+
+test.each([
+  ['node --test --test-reporter=spec --test-concurrency 1', 1, /✖ adds/],
+  ['node --no-warnings --test --experimental-test-coverage', 1, /✖ adds/],
+  ['node --test test/*.test.mjs', 1, /✖ adds/],
+  ['node --test "**/*.test.{js,mjs}"', 1, /✖ adds/],
+  ['node --test test/*.spec.js', 0, /Successfully built/],
+  ['node --test test/', 1, /✖ adds/],
+  ['node --test absent.js', 1, /absent\.js/],
+])('the script %s', async (script, exit, output) => {
+  const files = { 'package.json': JSON.stringify({ scripts: { test: script } }), 'test/a.test.mjs': FAILING };
+  expect(await build('RUN npm test', files)).toMatchObject({ exit, screen: expect.stringMatching(output) });
+});
+
+test.each([
+  'docker run --rm IMAGE node --test',
+  'docker run --rm -w / IMAGE node --test',
+  'docker run --rm IMAGE sh -c "node --test test/*.mjs"',
+  'docker run --rm -v $PWD/IMAGE:/src -w /src node:20 node --test test',
+  'docker run -d --name IMAGE IMAGE sleep 99 && docker exec IMAGE node --test',
+])('a failing test fails %s', async (command) => {
+  await build('', { 'test/a.test.mjs': FAILING });
+  const result = await user.run('node1', command.replaceAll('IMAGE', `app${projects}`));
+  expect(result).toMatchObject({ exit: 1, screen: expect.stringContaining('✖ adds') });
 });
 
 test('node --test finds an ES module by its name, and other runners are said not to run', async () => {

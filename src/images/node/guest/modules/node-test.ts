@@ -1,9 +1,10 @@
-/** `node:test`. Simplified: tests run one after another, without timeouts, and the report has no times. */
+/** `node:test`. Simplified: tests run one after another, and the report has no times. */
 
 import assert from 'node:assert';
 import { inspect } from '../core/errors.ts';
 import { fillGaps, gap } from '../gaps.ts';
 import output from './console.ts';
+import { createMockTracker } from './node-test-mock.ts';
 
 type Body = (context: object, done: (error?: unknown) => void) => unknown;
 type Hook = 'before' | 'after' | 'beforeEach' | 'afterEach';
@@ -11,6 +12,7 @@ type Hook = 'before' | 'after' | 'beforeEach' | 'afterEach';
 interface Options {
   skip?: unknown;
   todo?: unknown;
+  timeout?: number;
 }
 
 /** A suite, a test with its subtests, or the file. */
@@ -36,14 +38,20 @@ class Scope {
 
   /** Runs the bodies until one fails. */
   async attempt(bodies: readonly Body[], context: object = {}): Promise<void> {
-    try {
-      for (const body of bodies)
+    const timeout = [...this.ancestors, this].findLast(({ options }) => options.timeout)?.options.timeout ?? Infinity;
+    for (const body of bodies) {
+      let timer: ReturnType<typeof setTimeout> | undefined;
+      try {
         await new Promise((resolve, reject) => {
+          if (Number.isFinite(timeout)) timer = setTimeout(reject, timeout, `test timed out after ${timeout}ms`);
           const result = body(context, (error) => (error ? reject(error) : resolve(undefined)));
-          if (body.length < 2) resolve(result);
+          if (body.length < 2) Promise.resolve(result).then(resolve, reject);
         });
-    } catch (error) {
-      this.errors.push(error);
+      } catch (error) {
+        return void this.errors.push(error);
+      } finally {
+        clearTimeout(timer);
+      }
     }
   }
 
@@ -122,7 +130,9 @@ const hooksOf = (scopeOf: () => Scope): Record<Hook, (body: Body) => void> => {
 
 function addTest(parent: Scope, args: readonly unknown[], preset: Options = {}): Promise<void> {
   const [scope, body] = declare(parent, args, preset);
+  const mock = createMockTracker();
   const context = {
+    mock,
     ...hooksOf(() => scope),
     name: scope.name,
     assert,
@@ -131,12 +141,13 @@ function addTest(parent: Scope, args: readonly unknown[], preset: Options = {}):
     skip: () => void Object.assign(scope.options, { skip: true }),
     todo: () => void Object.assign(scope.options, { todo: true }),
   };
-  fillGaps(context, 'test context.', 'mock plan runOnly signal waitFor');
+  fillGaps(context, 'test context.', 'plan runOnly signal waitFor');
   const inherited = (hook: Hook): Body[] => scope.ancestors.flatMap(({ hooks }) => hooks[hook]);
   return enqueue(scope, async () => {
     await scope.attempt([...inherited('beforeEach'), ...(body ? [body] : [])], context);
     await scope.drained();
     await scope.attempt([...inherited('afterEach').reverse(), ...scope.hooks.after], context);
+    mock.reset();
   });
 }
 
@@ -173,5 +184,5 @@ const [test, suite] = [withVariants(addTest), withVariants(addSuite)];
 export default Object.assign(
   test,
   hooksOf(() => current),
-  { test, it: test, suite, describe: suite },
+  { test, it: test, suite, describe: suite, mock: createMockTracker() },
 );
