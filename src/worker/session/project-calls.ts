@@ -1,6 +1,7 @@
 /** Answers the calls behind Build and deploy and Download project. */
 import { credentialsFor } from '../../cli/docker/registry/credentials.ts';
 import { FILE_SERVER } from '../../content/scenarios/my-app.ts';
+import type { Network, Service } from '../../docker/engine-api.ts';
 import type { DeployedFile } from '../../protocol/command-report.ts';
 import { isWithin } from '../../protocol/host-files.ts';
 import { standingsOf } from '../../sandbox/observer/standing.ts';
@@ -61,9 +62,17 @@ export const plan: Handler<'plan-project'> = async (session, place) => {
 
 export const exportFolder: Handler<'export-project'> = async (session, place) => {
   const { folder, snapshot } = await read(session, place);
+  const world = session.current().loaded.travel.shown;
   const simulated = [...snapshot.machines.flatMap(({ name, address }) => [name, address]), FILE_SERVER];
   const standIns = [...standingsOf(snapshot).values()].flatMap(({ service, live }) =>
     live.some(({ container }) => container.standIn) ? service.name : [],
   );
-  return { project: exportProject(folder, simulated, standIns) };
+  // Without a leader, no service is known, and the steps set up a registry of their own.
+  const leader = snapshot.quorum?.leader;
+  const list = <Row>(path: string): Row[] => {
+    const body = leader && world.peek(leader, { method: 'GET', path })?.response?.body;
+    return Array.isArray(body) ? body : [];
+  };
+  const [services, networks] = [list<Service>('/services'), list<Network>('/networks')];
+  return { project: exportProject(folder, { names: simulated, services, networks, standIns }) };
 };

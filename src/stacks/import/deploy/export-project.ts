@@ -1,29 +1,25 @@
 /** Prepares a folder for a real swarm: its files, and a page with the steps from bare hosts to a deployment. */
 import { t } from '@lingui/core/macro';
 import type { StackFile } from '../../../cli/compose/stack-file.ts';
-import { acceptedConstraints } from '../../../docker/constraints.ts';
+import { acceptedConstraints, type Constraint } from '../../../docker/constraints.ts';
 import { freeName } from '../../../lib/free-name.ts';
 import type { ExportStep, ProjectExport } from '../../../protocol/project-plan.ts';
 import { editStack } from '../../edit/edit-stack.ts';
 import { exportCommands } from '../../recreate/export-command.ts';
 import { quoted } from '../../recreate/swarm-commands.ts';
-import { buildCommands, localRegistryPort, registryCommand } from './builds.ts';
+import { type Build, buildCommands, localRegistryPort } from './builds.ts';
+import { type Registry, registryOn, type SimulatedSwarm } from './export-registry.ts';
 import { type Folder, type FolderStack, nameFor, stackDeployCommand, stackIn } from './folder-stack.ts';
+import { closingSteps, installStep, swarmSteps } from './host-steps.ts';
 import { loginCommand, loginsFor } from './plan-project.ts';
+import { simulatedShare, withNodeLabels } from './simulated-names.ts';
 
 /** The variable that takes the place of a simulated file server's address. That stays its default. */
 const SERVER = 'NFS_SERVER';
 const SERVER_DEFAULT = new RegExp(`\\$\\{${SERVER}:-[^}]*\\}`, 'g');
 
-/**
- * `simulated` has the names and addresses of the hosts and file servers that exist only here, and `standIns` the
- * swarm's services whose real programs do not run.
- */
-export function exportProject(
-  folder: Folder,
-  simulated: readonly string[],
-  standIns: readonly string[],
-): ProjectExport {
+export function exportProject(folder: Folder, swarm: SimulatedSwarm): ProjectExport {
+  const { names: simulated, standIns } = swarm;
   const given = Object.fromEntries(folder.files);
   const found = stackIn(folder);
   if (!found) return { name: nameFor(folder, 'stack.yml'), files: given, steps: [] };
@@ -33,25 +29,33 @@ export function exportProject(
   // A file that cannot be edited keeps the address, and its line is listed.
   const files = { ...given, ...(edits.length > 0 && editStack(given, stackFiles, edits)) };
   for (const file of stackFiles) files[file] = withNodeLabels(files[file]!, simulated);
+  const exported = stackIn({ ...folder, files: new Map(Object.entries(files)) })?.stack;
+  const services = [...(exported?.services.values() ?? [])];
+  const ports = [...new Set(services.flatMap(({ image }) => localRegistryPort(image) ?? []))];
+  const isInStack = (port: number): boolean =>
+    services.some((service) => service.ports?.some(({ published }) => published === port));
+  const registries = new Map(ports.filter((port) => !isInStack(port)).map((port) => [port, registryOn(port, swarm)]));
+  const beside = [...registries.values()];
+  const directories = [...shares.map(({ directory }) => directory), ...beside.flatMap((one) => one.directories)];
+  const constraints = acceptedConstraints([
+    ...services.flatMap(({ deploy }) => deploy?.placement?.constraints ?? []),
+    ...beside.flatMap((one) => one.constraints),
+  ]);
   const steps = [
     ...standInSteps([...(stack?.services.keys() ?? [])].filter((service) => standIns.includes(`${name}_${service}`))),
-    {
-      text: t`Make a swarm, unless you have one. Run this on the first host, with its address for ADDRESS. It prints a \`docker swarm join\` command to run on each other host. Between the hosts, open the ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp.`,
-      commands: ['docker swarm init --advertise-addr ADDRESS'],
-    },
-    {
-      text: t`The swarm survives the loss of a manager only if it has three. For two of the hosts, take the command that this prints:`,
-      commands: ['docker swarm join-token manager'],
-    },
-    ...labelSteps(stackIn({ ...folder, files: new Map(Object.entries(files)) })?.stack ?? null),
-    ...storageSteps(shares.map(({ directory }) => directory)),
-    ...externalSteps(stack),
+    installStep(directories.length > 0),
+    ...closingSteps(ports),
+    ...swarmSteps(constraints.some(asksForWorker)),
+    ...labelSteps(constraints),
+    ...storageSteps(directories),
+    ...externalSteps(stack, beside),
     ...placeSteps(files, stackFiles, simulated),
-    ...deploySteps(
-      folder,
-      found,
-      stackFiles.some((file) => files[file]!.search(SERVER_DEFAULT) >= 0),
-    ),
+    ...registrySteps(beside),
+    ...deploySteps(folder, found, {
+      hasServer: stackFiles.some((file) => files[file]!.search(SERVER_DEFAULT) >= 0),
+      hasOwnRegistry: ports.some(isInStack),
+      localLogins: [...registries].flatMap(([port, { needsLogin }]) => (needsLogin ? port : [])),
+    }),
   ];
   const taken = [...folder.files.keys()].map((file) => file.replace(/\.md$/, ''));
   return { name, files: { ...files, [`${freeName('DEPLOY', taken)}.md`]: pageOf(name, steps) }, steps };
@@ -72,19 +76,10 @@ function sharesOf(
   simulated: readonly string[],
 ): { volume: string; directory: string; options: string }[] {
   return [...(stack?.volumes ?? [])].flatMap(([volume, { driver_opts: given }]) => {
-    const [type = '', options = '', device = ''] = ['type', 'o', 'device'].map((key) => given?.get(key));
-    const address = /(?:^|,)addr=([^,]+)/.exec(options)?.[1] ?? '';
-    if (!type.startsWith('nfs') || !simulated.includes(address)) return [];
-    const variable = `addr=\${${SERVER}:-${address}}`;
-    return { volume, directory: device.replace(/^.*?:/, ''), options: options.replace(`addr=${address}`, variable) };
+    const share = simulatedShare(Object.fromEntries(given ?? []), simulated, (address) => `\${${SERVER}:-${address}}`);
+    return share ? { volume, ...share } : [];
   });
 }
-
-/** A real swarm has no node of that name, so a label of that name takes its place. */
-const withNodeLabels = (text: string, simulated: readonly string[]): string =>
-  text.replace(/\bnode\.hostname( *[=!]= *)([\w.-]+)/gi, (constraint, operator: string, node: string) =>
-    simulated.includes(node.toLowerCase()) ? `node.labels.${node.toLowerCase()}${operator}true` : constraint,
-  );
 
 function standInSteps(services: readonly string[]): ExportStep[] {
   const names = services.join(', ');
@@ -92,14 +87,15 @@ function standInSteps(services: readonly string[]): ExportStep[] {
   return names ? [{ text }] : [];
 }
 
-function labelSteps(stack: StackFile | null): ExportStep[] {
-  const labels = [...(stack?.services.values() ?? [])]
-    .flatMap(({ deploy }) => acceptedConstraints(deploy?.placement?.constraints ?? []))
-    .flatMap(({ key, value }) =>
-      /^node\.labels\./i.test(key) ? `${key.replace(/^node\.labels\./i, '')}=${value}` : [],
-    );
+const asksForWorker = ({ key, operator, value }: Constraint): boolean =>
+  /^node\.role$/i.test(key) && (operator === '==') === /^worker$/i.test(value);
+
+function labelSteps(constraints: readonly Constraint[]): ExportStep[] {
+  const labels = constraints.flatMap(({ key, value }) =>
+    /^node\.labels\./i.test(key) ? `${key.replace(/^node\.labels\./i, '')}=${value}` : [],
+  );
   const commands = [...new Set(labels)].map((label) => `docker node update --label-add ${quoted(label)} NODE`);
-  const text = t`The stack file chooses nodes by their labels. On a manager, put in for NODE a name from \`docker node ls\`. A label that pins a database must be on exactly one node.`;
+  const text = t`On a manager, set the labels by which services choose their nodes. Put in for NODE a name from \`docker node ls\`. A label that pins data must be on exactly one node.`;
   return commands.length > 0 ? [{ text, commands }] : [];
 }
 
@@ -107,15 +103,20 @@ function storageSteps(directories: readonly string[]): ExportStep[] {
   if (directories.length === 0) return [];
   return [
     {
-      text: t`The NFS server exists only in the simulation. Set up your own outside the swarm, here on Debian or Ubuntu. For SUBNET, put in the network of your nodes, such as 10.0.0.0/24. They need port 2049/tcp, and the package nfs-common.`,
+      text: t`The NFS server exists only in the simulation. Set up your own outside the swarm, here on Debian or Ubuntu. For SUBNET, put in the network of your nodes, such as 10.0.0.0/24. They need port 2049/tcp.`,
       commands: ['sudo apt-get install -y nfs-kernel-server', ...exportCommands([...new Set(directories)], 'SUBNET')],
     },
   ];
 }
 
-function externalSteps(stack: StackFile | null): ExportStep[] {
+function externalSteps(stack: StackFile | null, registries: readonly Registry[]): ExportStep[] {
   const external = (section: 'networks' | 'secrets' | 'configs'): string[] =>
-    [...(stack?.[section]?.values() ?? [])].flatMap((one) => (one.external.external ? quoted(one.name) : []));
+    [
+      ...new Set([
+        ...[...(stack?.[section]?.values() ?? [])].flatMap((one) => (one.external.external ? one.name : [])),
+        ...registries.flatMap((one) => one.external[section]),
+      ]),
+    ].map(quoted);
   const commands = [
     ...external('networks')
       .filter((name) => !/^(host|bridge|none)$/.test(name))
@@ -123,7 +124,7 @@ function externalSteps(stack: StackFile | null): ExportStep[] {
     ...external('secrets').map((name) => `docker secret create ${name} FILE`),
     ...external('configs').map((name) => `docker config create ${name} FILE`),
   ];
-  const text = t`On a manager, create what the stack file calls external. FILE holds the value of a secret or config.`;
+  const text = t`On a manager, create what the services expect to exist. FILE holds the value of a secret or config.`;
   return commands.length > 0 ? [{ text, commands }] : [];
 }
 
@@ -146,28 +147,51 @@ function placeSteps(
   return places.length > 0 ? [{ text, places }] : [];
 }
 
-function deploySteps({ files }: Folder, found: FolderStack, hasServer: boolean): ExportStep[] {
+const serverAddress = (): string => t`Here ADDRESS is that of your NFS server.`;
+
+function registrySteps(registries: readonly Registry[]): ExportStep[] {
+  return registries.map(({ command, directories }) => {
+    const text = t`On a manager, start the registry, unless you have it. From another machine, a connection to its port must then time out on every host.`;
+    return { text: directories.length > 0 ? `${text} ${serverAddress()}` : text, commands: [command] };
+  });
+}
+
+interface Surroundings {
+  hasServer: boolean;
+  hasOwnRegistry: boolean;
+  /** The ports of the swarm's registries that ask for a login. */
+  localLogins: readonly number[];
+}
+
+function deploySteps({ files }: Folder, found: FolderStack, around: Surroundings): ExportStep[] {
   const builds = found.builds.filter(({ image, dockerfile }) => image !== '' && files.has(dockerfile));
-  const logins = loginsFor(builds);
-  const deploy = stackDeployCommand(found, logins.length > 0);
-  const own = [...(found.stack?.services.values() ?? [])].flatMap(({ ports }) => ports ?? []);
-  const ports = [...new Set(builds.flatMap(({ image }) => localRegistryPort(image) ?? []))];
-  const missing = ports.filter((port) => !own.some(({ published }) => published === port));
-  const registry = {
-    text: t`On a manager, start a registry. It asks for no login, so keep its port closed to the outside. It waits for its node if that fails.`,
-    commands: missing.map((port) => registryCommand(port, { node: '$(hostname)' })),
-  };
-  const where = t`Run this in the downloaded folder, on a manager, and again after each edit.`;
+  const images = [...new Set([...(found.stack?.services.values() ?? [])].map(({ image }) => image))];
+  const local = images.filter((image) => localRegistryPort(image) !== null);
+  const logins = new Set([
+    ...loginsFor(builds).map(loginCommand),
+    ...local.flatMap((image) =>
+      around.localLogins.includes(localRegistryPort(image)!) ? `docker login ${image.split('/')[0]}` : [],
+    ),
+  ]);
+  const deploy = stackDeployCommand(found, logins.size > 0);
+  const unbuilt = local.filter((image) => !builds.some((build) => build.image === image)).join(', ');
+  const text = [
+    t`On a manager, run this in the downloaded folder, and again after each edit.`,
+    ...(around.hasServer ? [serverAddress()] : []),
+    ...(unbuilt ? [t`The stack file does not say how to build ${unbuilt}, so first build and push that there.`] : []),
+  ];
   const commands = [
-    ...(hasServer ? [`export ${SERVER}=ADDRESS`] : []),
+    ...(around.hasServer ? [`export ${SERVER}=ADDRESS`] : []),
     // A stack with its own registry has to run before anything can be pushed.
-    ...(missing.length < ports.length ? [deploy] : []),
-    ...new Set(logins.map(loginCommand)),
+    ...(around.hasOwnRegistry && builds.length > 0 ? [deploy, ...waitsFor(builds)] : []),
+    ...logins,
     ...buildCommands(builds),
     deploy,
   ];
-  return [
-    ...(missing.length > 0 ? [registry] : []),
-    { text: hasServer ? `${where} ${t`Here ADDRESS is that of your NFS server.`}` : where, commands },
-  ];
+  return [{ text: text.join(' '), commands }];
 }
+
+const waitsFor = (builds: readonly Build[]): string[] =>
+  [...new Set(builds.flatMap(({ image }) => localRegistryPort(image) ?? []))].map(
+    (port) => `until curl -s -m 5 -o /dev/null 127.0.0.1:${port}/v2/; do sleep 1; done`,
+  );

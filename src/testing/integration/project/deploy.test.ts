@@ -74,10 +74,10 @@ test('the export has the commands for real hosts, and pins to a label in place o
     .replace('node.hostname == node3', 'node.labels.node3 == true')
     .replace('node.hostname!=node1', 'node.labels.node1!=true');
   expect(files).toMatchObject({ 'stack.yml': labelled, 'DEPLOY.md': 'mine' });
-  expect(steps.flatMap(({ commands = [] }) => commands.map((command) => command.split(' ')[1])).join(' ')).toBe(
-    'swarm swarm node node node service build push stack',
-  );
-  expect(files['DEPLOY2.md']).not.toMatch(/NFS|machines of the simulation/);
+  expect(
+    steps.flatMap(({ commands = [] }) => commands.flatMap((one) => /^docker (\w+)/.exec(one)?.[1] ?? [])).join(' '),
+  ).toBe('swarm swarm swarm node node node service build push stack');
+  expect(files['DEPLOY2.md']).not.toMatch(/192\.168|machines of the simulation/);
 
   await user.write({ 'stack.yml': labelled });
   expect((await user.exported()).project.steps).toEqual(steps);
