@@ -7,7 +7,8 @@ import { type Remedy, runCommand } from '../../words/findings/remedy.ts';
 import { type FindingTextBuilder, sentences } from '../../words/findings/words.ts';
 import { type QuickFix, shortList } from '../../words/wording.ts';
 
-const PAUSE = ' && sleep 1 && ';
+/** A node that has just joined is Unknown, and gets no tasks until it is Ready. */
+const AWAIT_NODES = 'while docker node ls | grep -q Unknown; do sleep 1; done';
 
 export const words: FindingTextBuilder<'overloaded'> = ({ subject: { name: service }, figures }, loss) => {
   // `bound` is the bottleneck, and `fixed` says why the service cannot be scaled. `loss` is a lost node's finding.
@@ -75,15 +76,15 @@ function callersText(figures: OverloadFigures): string {
 
 /** Builds the button that applies the advice. `via` has the replica counts to pass through on the way. */
 function fixOf(service: string, advice: Relief, { via }: OverloadFigures): QuickFix {
-  const steps = via.map((replicas) => `docker service scale -d ${service}=${replicas}`);
-  const inSteps = (change: ServiceRelief): string => [...steps, changeOf(service, change).command].join(PAUSE);
+  // Without `-d`, each step waits for its tasks.
+  const steps = via.map((replicas) => `docker service scale ${service}=${replicas}`);
+  const inSteps = (change: ServiceRelief): string => [...steps, changeOf(service, change).command].join(' && ');
   if (advice.is !== 'nodes') return { label: changeOf(service, advice).label, command: inSteps(advice) };
   const { count, next } = advice;
   const label = next?.replicas
     ? plural(count, { one: 'Add # node and scale', other: 'Add # nodes and scale' })
     : plural(count, { one: 'Add # node', other: 'Add # nodes' });
-  // The scheduler has to learn that the last node is Ready.
-  return { label, nodes: count, ...(next && { command: `sleep 1 && ${inSteps(next)}` }) };
+  return { label, nodes: count, ...(next && { command: `${AWAIT_NODES} && ${inSteps(next)}` }) };
 }
 
 function changeOf(service: string, advice: ServiceRelief): { label: string; command: string } {

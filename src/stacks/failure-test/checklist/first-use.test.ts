@@ -33,7 +33,7 @@ test('a program that creates its table at its start reaches all five, but not on
   const [shared] = (await stack.remedies(await stack.check())).remedies;
   expect(shared).toMatchObject({
     label: 'Store it on NFS',
-    afterwards: ['sleep 30', 'docker service update --force notes_app'],
+    afterwards: [expect.stringMatching(/^until .*UpdateStatus.* notes_db /), 'docker service update --force notes_app'],
   });
   await stack.apply(shared);
   expect(statesOf((await stack.follow()).checklist)).toEqual(['kept', 'kept', 'kept', 'kept', 'kept']);

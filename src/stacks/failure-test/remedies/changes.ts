@@ -9,7 +9,7 @@ import { versionAdvice } from '../failures/store-settings.ts';
 import { isBehindTraefik } from '../routes.ts';
 import { PIN, startsFirst } from '../subjects.ts';
 import { at, type Change, literally, newVolumeName, type Option, type Patient, stopFirst, together } from './change.ts';
-import { healthCheck } from './health-checks.ts';
+import { healthCheck, readinessCheck } from './health-checks.ts';
 
 const NANOS = 1e9;
 
@@ -186,27 +186,35 @@ function virtualIps({ id, service, baseline: { services, routes } }: Patient): O
       words: t`Give the called service a virtual IP, which outlives its tasks, with \`endpoint_mode: vip\`. After that update, restart the caller once: \`${restart}\`.`,
       price: [t`Its name no longer resolves to the addresses of its tasks.`],
       edits: called.map((other) => ({ path: at(other, 'deploy.endpoint_mode'), set: 'vip' })),
-      afterwards: ['sleep 120', restart],
+      afterwards: [...called.map(awaitUpdate), restart],
     }
   );
 }
 
 /** Many programs create their tables only at their start. */
-export function restartCallers({ id, name, store, baseline: { services, routes } }: Patient): Option {
+export function restartCallers(one: Patient): Option {
+  const { id, name, store } = one;
+  const { services, routes } = one.baseline;
   const callers = services.filter(
     (other) => other.isOwnCode && routes.some(({ reaches }) => reaches.has(id) && reaches.has(other.id)),
   );
   const names = shortList(callers.map((caller) => caller.name));
-  return (
-    store !== null &&
+  const restart: Option = store !== null &&
     callers.length > 0 && {
       words: t`Once ${name} runs on the new volume, restart ${names}, which sets up its data only at its start.`,
       price: [t`Requests fail until ${names} has been restarted.`],
       edits: [],
-      afterwards: ['sleep 30', ...callers.map(({ service }) => `docker service update --force ${service.name}`)],
-    }
-  );
+      afterwards: [awaitUpdate(one), ...callers.map(({ service }) => `docker service update --force ${service.name}`)],
+    };
+  return together(restart, readinessCheck(one));
 }
+
+/**
+ * Waits until a service's update has ended, in whichever way. `docker service update` would wait too, but it replaces
+ * the spec to roll back to, and `stack deploy --detach=false` never ends if another service waits for this one's cure.
+ */
+const awaitUpdate = ({ service }: Pick<Patient, 'service'>): string =>
+  `until docker service inspect -f '{{json .UpdateStatus}}' ${service.name} | grep -qE 'completed|paused'; do sleep 2; done`;
 
 function smoothUpdates(one: Patient): Option[] {
   const [vip, single] = [virtualIpForTraefik(one), oneAtATime(one)];

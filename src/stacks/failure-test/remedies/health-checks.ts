@@ -1,5 +1,6 @@
 /** Writes a health check, but only one whose tool the real image has. */
 import { t } from '@lingui/core/macro';
+import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Plain } from '../../edit/edit-stack.ts';
 import { hasGuessedConfiguration, isGuessed } from '../failures/premises.ts';
 import { writtenImage } from '../subjects.ts';
@@ -44,8 +45,8 @@ function nodeTest(one: Patient, port: number, path: string | undefined): Plain {
   return ['CMD', 'node', '-e', script];
 }
 
-function withTest(one: Patient, test: Plain): Pick<Exclude<Option, false>, 'edits'> {
-  const period = Math.ceil((one.behaviour.startup ?? 0) / 1e6) + 30;
+function withTest(one: Patient, test: Plain, marginSeconds = 30): Pick<Exclude<Option, false>, 'edits'> {
+  const period = Math.ceil((one.behaviour.startup ?? 0) / 1e6) + marginSeconds;
   const lacksStartPeriod = Object.values(one.baseline.places.texts).some((text) =>
     /^version: *["']?3\.[0-3]\b/m.test(text),
   );
@@ -77,6 +78,29 @@ export function healthCheck(one: Patient, usesRoute = false): Option {
     price: [t`A task that stops answering at that address is replaced.`],
     ...withTest(one, test),
   };
+}
+
+/** These ask by TCP, because the server that sets up a new folder listens only on a socket file. */
+const READINESS_TESTS: Readonly<Record<string, string>> = {
+  postgres: 'pg_isready -h 127.0.0.1',
+  mysql: 'mysqladmin ping -h 127.0.0.1',
+  mariadb: 'mariadb-admin ping -h 127.0.0.1',
+};
+/** A check that gave up while a database sets up its folder would leave that broken. */
+const SETUP_SECONDS = 300;
+
+/** Without a check, a database's update counts as completed before it accepts connections. */
+export function readinessCheck(one: Patient): Option {
+  const test = ownValue(READINESS_TESTS, writtenImage(one).split(/[:@]/)[0]!);
+  const { name } = one;
+  return (
+    test !== undefined &&
+    one.live[0]!.container.health === undefined && {
+      words: t`A \`healthcheck\` tells when ${name} is ready.`,
+      price: [],
+      ...withTest(one, test, SETUP_SECONDS),
+    }
+  );
 }
 
 /** Has Swarm replace a program that does not find its way back to a service which has moved. */
