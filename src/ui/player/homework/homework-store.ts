@@ -121,8 +121,13 @@ export function receiveAssignment(received: Assignment, origin: string | null): 
 }
 
 /** Loads the work that a learning platform (SCORM) has stored. The name is then fixed, and no file is handed in. */
-export function restoreHomework(assignment: Assignment, name: string, items: Result['items']): void {
-  const student = { id: `platform ${nameKey(name)}`, name, formerNames: [], items, reached: {} };
+export function restoreHomework(
+  assignment: Assignment,
+  name: string,
+  items: Result['items'],
+  key = nameKey(name),
+): void {
+  const student = { id: `platform ${key}`, name, formerNames: [], items, reached: {} };
   upsertHomework({ assignment, origin: null, ...student, others: [], isOnPlatform: true, unsaved: allSaved });
 }
 

@@ -23,11 +23,30 @@ export type FileOwner = Pick<StoredFiles, 'lesson' | 'student'>;
 
 export const isSameOwner = (a: FileOwner, b: FileOwner): boolean => a.lesson === b.lesson && a.student === b.student;
 
+/** Holds the text of the list. */
+export interface FileStorage {
+  read(): string | null | undefined;
+  /** Returns false if the text was refused. */
+  write(text: string): boolean;
+}
+
+const LOCAL_STORAGE: FileStorage = {
+  read: () => readSetting(STORAGE_KEY),
+  write: (text) => writeSetting(STORAGE_KEY, text),
+};
+const ownStorages = new Map<string | null, FileStorage>();
+const storageOf = ({ student }: FileOwner): FileStorage => ownStorages.get(student) ?? LOCAL_STORAGE;
+
+/** For a student on a learning platform, where the page's local storage ends with the page. */
+export function keepFilesOf(student: string, storage: FileStorage): void {
+  ownStorages.set(student, storage);
+}
+
 /** The newest come first. */
-const readAll = (): StoredFiles[] => v.parse(listSchema, readSetting(STORAGE_KEY));
+const readAll = (storage = LOCAL_STORAGE): StoredFiles[] => v.parse(listSchema, storage.read());
 
 export const readFiles = (owner: FileOwner): StoredFiles | undefined =>
-  readAll().find((entry) => isSameOwner(entry, owner));
+  readAll(storageOf(owner)).find((entry) => isSameOwner(entry, owner));
 
 /** The owners whose last change the storage has refused. */
 let unstored: FileOwner[] = [];
@@ -39,7 +58,8 @@ export function latestFiles(owner: FileOwner, known: SavedFile[]): SavedFile[] {
 }
 
 export function writeFiles(changed: StoredFiles): void {
-  const entries = [changed, ...readAll().filter((entry) => !isSameOwner(entry, changed))];
+  const storage = storageOf(changed);
+  const entries = [changed, ...readAll(storage).filter((entry) => !isSameOwner(entry, changed))];
   let spaceLeft = MAX_CHARACTERS;
   const fitted = entries
     .filter(({ files }) => files?.length !== 0)
@@ -50,9 +70,9 @@ export function writeFiles(changed: StoredFiles): void {
       return entry;
     });
   unstored = unstored.filter((one) => !isSameOwner(one, changed));
-  if (!writeSetting(STORAGE_KEY, JSON.stringify(fitted))) unstored.push(changed);
+  if (!storage.write(JSON.stringify(fitted))) unstored.push(changed);
 }
 
 export function deleteFilesOf(students: readonly (string | null)[]): void {
-  writeSetting(STORAGE_KEY, JSON.stringify(readAll().filter(({ student }) => !students.includes(student))));
+  LOCAL_STORAGE.write(JSON.stringify(readAll().filter(({ student }) => !students.includes(student))));
 }

@@ -47,7 +47,13 @@ async function launch(server, stored) {
     changeStudent('week', id, () => ({ items: { own } }));
     await vi.advanceTimersByTimeAsync(0);
   };
-  return { network, answer, state: useVisit.getState };
+  const { readFiles, writeFiles } = await import('../../../player/store/stored-files.ts');
+  const owner = () => ({ lesson: 'own', student: useHomework.getState().homework[0].id });
+  const files = {
+    read: () => readFiles(owner())?.files,
+    write: (list) => writeFiles({ ...owner(), step: 0, files: list }),
+  };
+  return { network, answer, files, state: useVisit.getState };
 }
 
 /** Answers the first question online, and the next two offline. All three are right. */
@@ -62,6 +68,17 @@ async function leaveOffline() {
   expect(scoreOf(server)).toBe('25');
   return { server, stored, state };
 }
+
+test("a student's files survive a reload, and nobody else gets them", async () => {
+  const stored = new Map();
+  const mine = [{ host: 'node1', path: '/home/docker/my-files/stack.yml', text: 'mine' }];
+  (await launch(recordOf('ada'), stored)).files.write(mine);
+  expect((await launch(recordOf('namesake'), stored)).files.read()).toBeUndefined();
+  (await launch({}, stored)).files.write(mine);
+  expect((await launch({}, stored)).files.read(), 'a student without a name').toBeUndefined();
+  expect((await launch(recordOf('ada'), stored)).files.read()).toEqual(mine);
+  expect([...stored].join()).not.toMatch(/\bada\b/i);
+});
 
 test('it is sent for that student alone, and then deleted', async () => {
   const { server, stored, state } = await leaveOffline();

@@ -6,6 +6,8 @@ import type { MarkingScheme } from '../../../../course/grading/roster.ts';
 import { homeworkProgress, readableItems } from '../../../player/homework/homework-items.ts';
 import { changeStudent, homeworkOf, restoreHomework, useHomework } from '../../../player/homework/homework-store.ts';
 import { openAssignment, showHomework } from '../../../player/homework/open-assignment.ts';
+import { keepFilesOf } from '../../../player/store/stored-files.ts';
+import { ownerOf, storedFiles } from './browser-storage.ts';
 import { fetchPackagedAssignment, packagedPassMark } from './packaged-assignment.ts';
 import { findApi, Platform, PlatformError } from './platform-api.ts';
 import { PlatformDelivery } from './platform-delivery.ts';
@@ -108,7 +110,9 @@ function startWork(
   saved: SuspendedWork,
 ): void {
   const current = () => homeworkOf(useHomework.getState(), assignment.id);
-  restoreHomework(assignment, session.studentName || t`Unnamed student`, saved.items);
+  const owner = ownerOf(scheme, session);
+  restoreHomework(assignment, session.studentName || t`Unnamed student`, saved.items, owner ?? undefined);
+  if (owner) keepFilesOf(current()!.id, storedFiles);
   changeStudent(assignment.id, current()!.id, () => ({ reached: saved.reached }));
   const delivery = new PlatformDelivery(session, (state) => {
     if (state === 'saved') {

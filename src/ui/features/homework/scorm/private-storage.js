@@ -1,6 +1,6 @@
 /**
  * The first script of a SCORM package. It replaces the browser's storage with one in memory, because everyone who uses
- * this browser shares the platform's origin. Only work that the platform still lacks goes into the real one.
+ * this browser shares the platform's origin. Only work that the platform lacks goes into the real one.
  */
 Object.defineProperty(window, 'browserStorage', { get: Object.getOwnPropertyDescriptor(window, 'localStorage').get });
 

@@ -76,7 +76,7 @@ describe('suspend data', () => {
   it('fits the largest assignment with the highest digit in every step', () => {
     const worst = finishedWith(largest, () => ({ answer: everyChoice, hints: 40, shown: true, solved: true }));
     const text = packWork(largest, worst);
-    expect(text).toMatch(/^B[\w-]{4085}$/);
+    expect(text).toMatch(/^Y[\w-]{4085}$/);
     expect(unpackWork(largest, text).reached).toEqual(worst.reached);
   });
 
@@ -95,7 +95,7 @@ describe('suspend data', () => {
         const saved = finishedWith(largest, (at) => steps[at % steps.length]!);
         const text = packWork(largest, saved);
         const restored = unpackWork(largest, text);
-        expect(text[0]).toBe('B');
+        expect(text[0]).toBe('Y');
         expect(text.length).toBeLessThanOrEqual(MAX_SUSPEND_DATA);
         expect(answers(restored)).toEqual(answers(saved));
         expect(claimedGrade(largest.items, restored).points).toBe(claimedGrade(largest.items, saved).points);
@@ -117,6 +117,51 @@ describe('suspend data', () => {
       expect(() => unpackWork(small, bad)).toThrow(BadSuspendData);
       expect(() => unpackWork(small, bad)).toThrow(/damaged/);
     }
+  });
+
+  describe('after an edit', () => {
+    const question = (text, answers, title = 'Step') =>
+      `## ${title}\n\n\`\`\`predict\nquestion: ${text}\nanswers: [${answers.map((say, at) => `{ say: ${say}, feedback: f, right: ${at === 0} }`)}]\n\`\`\`\n`;
+    const schemeOf = (steps) =>
+      markingSchemeOf(
+        { id: 'a', title: '', items: [{ id: 'own', source: `---\ntitle: Own\n---\n\n${steps.join('\n')}` }] },
+        () => undefined,
+      );
+    const [abc, def] = [[...'abc'], [...'def']];
+    const steps = [question('One?', abc), question('Two?', abc), question('Same?', abc), question('Same?', def)];
+    const text = packWork(
+      schemeOf(steps),
+      finishedWith(schemeOf(steps), () => ({ answer: [1] })),
+    );
+
+    it.each([
+      ['two questions', steps.with(0, steps[1]).with(1, steps[0])],
+      ['two questions, which are also corrected', steps.with(0, question('Two?', def)).with(1, question('One!', abc))],
+      ['two questions of the same wording', steps.with(2, steps[3]).with(3, steps[2])],
+      ['two wrong answers', steps.with(0, question('One?', [...'acb']))],
+    ])('is refused if %s have changed places', (_, edited) => {
+      expect(() => unpackWork(schemeOf(edited), text)).toThrow(/other steps or answers/);
+    });
+
+    it.each([
+      ['a correction', steps.with(2, question('Other?', [...'axc'], 'Title'))],
+      ['a translation', steps.map((_, at) => question(`Frage ${at}?`, [...'xyz'], 'Schritt'))],
+    ])('survives %s', (_, edited) => {
+      expect(Object.values(unpackWork(schemeOf(edited), text).items.own.work)).toEqual(Array(4).fill({ answer: [1] }));
+    });
+
+    it('is refused in the largest assignment too', () => {
+      const packed = packWork(
+        largest,
+        finishedWith(largest, () => ({ answer: [1] })),
+      );
+      const items = largest.items.map(({ id, lesson }) => {
+        const [first] = lesson.steps;
+        const predict = { ...first.predict, answers: first.predict.answers.with(1, 'a2').with(2, 'a1') };
+        return { id, lesson: { ...lesson, steps: lesson.steps.with(0, { ...first, predict }) } };
+      });
+      expect(() => unpackWork({ ...largest, items }, packed)).toThrow(/other steps or answers/);
+    });
   });
 
   it('is refused by another assignment, and by one with other steps or answers', () => {

@@ -5,9 +5,10 @@
  * That number is a list of digits with mixed radixes, which the assignment determines: a question with 3 choices takes
  * one digit of radix 2³, the bit mask of the chosen ones.
  *
- * The full form keeps everything but recordings. If it is too long, the brief form keeps every answer and the score,
- * and of the help only what costs points. It fits the largest assignment: 30 × 60 steps × log2(1024 choices × 11
- * outcomes) take 4,038 characters, and the rest 48.
+ * The marked form keeps everything but recordings, and short hashes that notice if a step or answer has moved. If that
+ * is too long, which takes about 300 steps, the full form leaves them out, and its layout covers the exact wording. The
+ * brief form also keeps only the help that costs points. It fits the largest assignment: 30 × 60 steps ×
+ * log2(1024 choices × 11 outcomes) take 4,038 characters, and the rest 48.
  *
  * Platforms keep this text across exports, so a change needs new letters for the forms.
  */
@@ -22,6 +23,7 @@ import { causes } from '../../../../course/incidents/causes.ts';
 import { isIncident } from '../../../../course/incidents/incident.ts';
 import { sha256 } from '../../../../lib/sha256.ts';
 import type { StudentWork } from '../../../player/homework/homework-storage.ts';
+import { hasMoved, MARK_RADIX, markOf, placesOf, wordingOf } from './order-marks.ts';
 
 export const MAX_SUSPEND_DATA = 4096;
 
@@ -29,13 +31,19 @@ export type SuspendedWork = Pick<StudentWork, 'items' | 'reached'>;
 
 export class BadSuspendData extends Error {}
 
-const FULL = 'F';
-const BRIEF = 'B';
-type Form = typeof FULL | typeof BRIEF;
+/** Up to 3.0.0, `F` and `B` were written. They do not notice a move, and are replaced at the next launch. */
+const FORMS = {
+  M: { order: 'marks', isBrief: false },
+  X: { order: 'wording', isBrief: false },
+  Y: { order: 'wording', isBrief: true },
+  F: { order: 'none', isBrief: false },
+  B: { order: 'none', isBrief: true },
+} as const;
+type Form = keyof typeof FORMS;
 
 /** No platform escapes these characters. */
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
-const PACKED_PATTERN = /^([FB])([0-9a-f]{6})([0-9a-f]{6})([\w-]*)$/;
+const PACKED_PATTERN = /^([MXYFB])([0-9a-f]{6})([0-9a-f]{6})([\w-]*)$/;
 const CAUSES = Object.keys(causes);
 const MAX_HINTS_PER_STEP = 40;
 /** Further hints cost nothing. */
@@ -82,7 +90,7 @@ function codesOf(lesson: Lesson, form: Form): { answerRadix: number; help: HelpC
   const briefHelpCode = (step: number): HelpCode => (graded.includes(step) ? scoredHelpCode : emptyHelpCode);
   return lesson.steps.map(({ predict }, step) => ({
     answerRadix: 2 ** (predict?.answers.length ?? 0),
-    help: form === FULL || isIncident(lesson) ? fullHelpCode : briefHelpCode(step),
+    help: !FORMS[form].isBrief || isIncident(lesson) ? fullHelpCode : briefHelpCode(step),
   }));
 }
 
@@ -106,20 +114,24 @@ class MixedRadixNumber {
 
 const shortHash = (text: string): string => sha256(text).slice(0, 6);
 
-/** Hashes everything that the digits depend on. Texts, goals, hints and the language may change. */
-function fingerprintOf({ id, items }: MarkingScheme): string {
+/** Hashes everything that the digits depend on. With marks, texts, goals, hints and the language may change. */
+function fingerprintOf({ id, items }: MarkingScheme, form: Form): string {
   const layouts = items.map(({ id, lesson }) => [
     id,
     withoutHashes(layoutOf(lesson)),
     gradedSteps(lesson),
     isIncident(lesson) && CAUSES,
+    ...(FORMS[form].order === 'wording' ? [wordingOf(lesson)] : []),
   ]);
   return shortHash(JSON.stringify([id, layouts]));
 }
 
 export function packWork(scheme: MarkingScheme, work: SuspendedWork): string {
-  const full = pack(scheme, work, FULL);
-  return full.length <= MAX_SUSPEND_DATA ? full : pack(scheme, work, BRIEF);
+  for (const form of ['M', 'X'] as const) {
+    const text = pack(scheme, work, form);
+    if (text.length <= MAX_SUSPEND_DATA) return text;
+  }
+  return pack(scheme, work, 'Y');
 }
 
 function pack(scheme: MarkingScheme, { items, reached }: SuspendedWork, form: Form): string {
@@ -134,7 +146,7 @@ function pack(scheme: MarkingScheme, { items, reached }: SuspendedWork, form: Fo
   }
   let number = '';
   while (digits.value > 0n) number += ALPHABET[digits.shift(ALPHABET.length)];
-  const head = form + fingerprintOf(scheme);
+  const head = form + fingerprintOf(scheme, form);
   return head + shortHash(head + number) + number;
 }
 
@@ -143,7 +155,10 @@ function writeItem(digits: MixedRadixNumber, lesson: Lesson, { work, guesses = [
     const { answer = [], ...usedHelp } = work[step] ?? {};
     const mask = answer.reduce((bits, choice) => bits | (1 << choice), 0);
     digits.push(mask, answerRadix);
-    digits.push(help.write(usedHelp), help.radix);
+    const helpDigit = help.write(usedHelp);
+    digits.push(helpDigit, help.radix);
+    if (FORMS[form].order === 'marks' && mask + helpDigit > 0)
+      for (const place of placesOf(lesson, step, mask)) digits.push(markOf(place), MARK_RADIX);
   }
   if (!isIncident(lesson)) return;
   const guessedCauses = new Set(guesses);
@@ -151,17 +166,20 @@ function writeItem(digits: MixedRadixNumber, lesson: Lesson, { work, guesses = [
   for (const cause of guessedCauses) digits.push(CAUSES.indexOf(cause), CAUSES.length);
 }
 
+const otherVersion = (): BadSuspendData =>
+  new BadSuspendData(
+    t`The work that the platform has saved for you belongs to another assignment, or to a version of this one with other steps or answers.`,
+  );
+
 /** Throws `BadSuspendData` with a message for the student. */
 export function unpackWork(scheme: MarkingScheme, text: string): SuspendedWork {
-  const [, form, fingerprint = '', checksum, number = ''] = PACKED_PATTERN.exec(text.trim()) ?? [];
-  if ((form !== FULL && form !== BRIEF) || checksum !== shortHash(form + fingerprint + number))
+  const [, letter, fingerprint = '', checksum, number = ''] = PACKED_PATTERN.exec(text.trim()) ?? [];
+  const form = letter as Form | undefined;
+  if (!form || checksum !== shortHash(form + fingerprint + number))
     throw new BadSuspendData(
       t`The work that the platform has saved for you is damaged, or comes from another activity.`,
     );
-  if (fingerprint !== fingerprintOf(scheme))
-    throw new BadSuspendData(
-      t`The work that the platform has saved for you belongs to another assignment, or to a version of this one with other steps or answers.`,
-    );
+  if (fingerprint !== fingerprintOf(scheme, form)) throw otherVersion();
   const digits = new MixedRadixNumber();
   for (const character of number) digits.push(ALPHABET.indexOf(character), ALPHABET.length);
   const items: Record<string, ItemResult> = {};
@@ -179,7 +197,11 @@ function readItem(digits: MixedRadixNumber, lesson: Lesson, form: Form): ItemRes
   for (const [step, { answerRadix, help }] of codesOf(lesson, form).entries()) {
     const mask = digits.shift(answerRadix);
     const answer = [...(lesson.steps[step]!.predict?.answers.keys() ?? [])].filter((choice) => mask & (1 << choice));
-    const stepWork = { ...(answer.length > 0 && { answer }), ...help.read(digits.shift(help.radix)) };
+    const helpDigit = digits.shift(help.radix);
+    if (FORMS[form].order === 'marks' && mask + helpDigit > 0)
+      for (const place of placesOf(lesson, step, mask))
+        if (hasMoved(digits.shift(MARK_RADIX), place)) throw otherVersion();
+    const stepWork = { ...(answer.length > 0 && { answer }), ...help.read(helpDigit) };
     if (Object.keys(stepWork).length > 0) work[step] = stepWork;
   }
   const length = isIncident(lesson) ? digits.shift(CAUSES.length + 1) : 0;

@@ -4,13 +4,10 @@
  */
 import * as v from 'valibot';
 import type { MarkingScheme } from '../../../../course/grading/roster.ts';
-import { sha256 } from '../../../../lib/sha256.ts';
 import { mergeItem } from '../../../player/homework/homework-copy.ts';
+import { ownerOf, withStorage, writeStored } from './browser-storage.ts';
 import type { PlatformSession } from './platform-session.ts';
 import { BadSuspendData, type SuspendedWork, unpackWork } from './suspend-data.ts';
-
-/** `private-storage.js` leaves the real local storage under this name. */
-declare const window: { browserStorage: Storage };
 
 /** Both are suspend data: what the platform was last known to have, and the student's work since. */
 const storedSchema = v.fallback(
@@ -18,32 +15,21 @@ const storedSchema = v.fallback(
   null,
 );
 
-/** Returns undefined if the storage is blocked or full. The student is then told that the work is not kept. */
-function withStorage<Value>(use: (storage: Storage) => Value): Value | undefined {
-  try {
-    return use(window.browserStorage);
-  } catch (error) {
-    if (error instanceof DOMException) return undefined;
-    throw error;
-  }
-}
-
 export class UnsentWork {
   /** True if the browser has the latest work. */
   isKept = false;
   readonly #scheme: MarkingScheme;
   readonly #session: PlatformSession;
-  /** Null if nothing may be kept: the visit is not recorded, or the platform does not say who the student is. */
+  /** Null if nothing may be kept. */
   readonly #key: string | null;
   #base: string;
   #latest: string | null = null;
 
   constructor(scheme: MarkingScheme, session: PlatformSession) {
-    const { isRecorded, studentId, studentName } = session;
-    const owner = sha256(JSON.stringify([scheme.id, studentId, studentName]));
+    const owner = ownerOf(scheme, session);
     this.#scheme = scheme;
     this.#session = session;
-    this.#key = isRecorded && studentName !== '' ? `swarmscope.scorm.unsent.${owner}` : null;
+    this.#key = owner && `swarmscope.scorm.unsent.${owner}`;
     this.#base = session.suspendData.trim();
   }
 
@@ -68,11 +54,7 @@ export class UnsentWork {
     const key = this.#key;
     if (key === null || work === this.#latest) return;
     this.#latest = work;
-    const write = (storage: Storage): true => {
-      storage.setItem(key, JSON.stringify({ base: this.#base, work }));
-      return true;
-    };
-    this.isKept = withStorage(write) ?? false;
+    this.isKept = writeStored(key, JSON.stringify({ base: this.#base, work }));
   }
 
   /** The platform has the latest work. */
