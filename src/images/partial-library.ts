@@ -38,7 +38,7 @@ import {
 import { loadedBuilder, programNamed, unreplicatedData } from './program-registry.ts';
 import { programFor, startsNodePrompt } from './programs.ts';
 import { definedFailures, definesFailures } from './servers/defined-failures.ts';
-import { dataIn, isDataFile, recordsIn } from './servers/stored-data.ts';
+import { dataIn, ignoresFile, isDataFile, recordsIn } from './servers/stored-data.ts';
 
 export const imageLibrary: ImageLibrary = {
   repositories: knownRepositories(),
@@ -95,6 +95,7 @@ export const imageLibrary: ImageLibrary = {
   recordsOf,
   lockOf,
   recordsIn,
+  ignoresFile,
   isDataFile,
   visitsOf,
   inferWiring,

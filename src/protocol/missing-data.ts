@@ -7,6 +7,8 @@ export type DataUnit = 'row' | 'table' | 'queued' | 'item' | 'key' | 'file';
 export type MissingReason =
   /** The server had not saved it, or its file was in the container's own layer or in a tmpfs mount. */
   | { is: 'memory' | 'layer' | 'tmpfs' }
+  /** The new Redis has `appendonly`, and so does not read the snapshot. */
+  | { is: 'ignored' }
   /** `hides` is the named volume or host path that was mounted above the anonymous volume. */
   | { is: 'anonymous'; hides?: string }
   /** With `hasOther`, the new container has found other data in that place on its own node. */

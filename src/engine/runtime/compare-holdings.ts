@@ -47,7 +47,7 @@ function lostRecords(old: Predecessor, next: Successor | null): Loss | null {
   const text = textFor(next, records.path);
   const readable = old.runtime.library.recordsIn(text ?? '');
   const hasOther = Object.values(readable).some((count) => count > 0);
-  const apart = text === records.text ? null : whyApart(records, old, next, hasOther);
+  const apart = text === records.text ? whyUnread(records, next) : whyApart(records, old, next, hasOther);
   for (const unit of UNITS) {
     const held = counts[unit] ?? 0;
     const written = Math.min(held, saved[unit] ?? 0);
@@ -62,6 +62,11 @@ function lostRecords(old: Predecessor, next: Successor | null): Loss | null {
     return { unit: shown, count, ...(count < held && { isPart: true }), reason: isInFile ? apart : { is: 'memory' } };
   }
   return null;
+}
+
+function whyUnread({ path }: HeldFile, next: Successor | null): MissingReason | null {
+  if (!next || next.runtime.earlier.includes('lenientDefaults')) return null;
+  return next.runtime.library.ignoresFile(next.container.config, path) ? { is: 'ignored' } : null;
 }
 
 /** Reports the first missing file's reason, and counts the files that are missing for that same reason. */

@@ -122,6 +122,8 @@ export interface ImageLibrary {
   lockOf(container: Container): string | undefined;
   /** Counts the records in the text of a server's data file. */
   recordsIn(text: string): RecordCounts;
+  /** Returns true if this container's server will not read the file in which another one has saved its records. */
+  ignoresFile(config: ContainerConfig, path: string): boolean;
   /** Returns false for a server's own files, and for logs and pid files that the user has not written. */
   isDataFile(path: string, isByUser: boolean): boolean;
   /** Returns the requests that simulated visitors send to the service, or null if they depend on an unknown image. */

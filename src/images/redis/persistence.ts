@@ -50,7 +50,7 @@ function appendOnlyFiles(context: ProgramContext, settings: Settings): [string, 
 }
 
 const dataFilesOf = (context: ProgramContext, settings: Settings): [string, ...string[]] =>
-  isAppendOnly(settings) && !isEarlier(context) ? appendOnlyFiles(context, settings) : [snapshotFile(settings)];
+  isAppendOnly(settings) ? appendOnlyFiles(context, settings) : [snapshotFile(settings)];
 
 const COLLECTION = v.object({
   kind: v.picklist(['hash', 'set', 'zset']),
@@ -65,7 +65,7 @@ const DUMP = v.object({
 export function load(context: ProgramContext, settings: Settings): Persistent | string {
   const paths = dataFilesOf(context, settings);
   const [dataFile, snapshot] = [paths[0], snapshotFile(settings)];
-  const path = paths.find((one) => context.files.read(one) !== null);
+  const path = (isEarlier(context) ? [snapshot] : paths).find((one) => context.files.read(one) !== null);
   const saved = path === undefined ? null : readData(context, path, DUMP);
   if (saved === 'foreign') return foreignData(path!);
   const state: Persistent = {

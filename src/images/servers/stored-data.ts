@@ -2,6 +2,7 @@
  * Counts the user's data in a volume, as in 3 rows or 12 files. A database has files from its first start, so for one
  * the rows or keys in its data file are counted instead.
  */
+import type { ContainerConfig } from '../../engine/runtime/container.ts';
 import type { FileNode } from '../../engine/runtime/container-files.ts';
 import type { RecordCounts } from '../../engine/runtime/program.ts';
 import type { VolumeContents } from '../../protocol/snapshot.ts';
@@ -60,6 +61,10 @@ export function keyCounts(values: readonly unknown[]): { key: number; item: numb
   const item = values.reduce<number>((sum, value) => sum + (Array.isArray(value) ? value.length : 0), 0);
   return { key: values.length, item };
 }
+
+/** Redis with `appendonly` ignores its snapshot. Simplified: a configuration file that sets it is not looked at. */
+export const ignoresFile = ({ entrypoint, command }: ContainerConfig, path: string): boolean =>
+  path.endsWith('.rdb') && /--appendonly\W+yes\b/i.test([...entrypoint, ...command].join(' '));
 
 /** Returns false for a server's own files, and for logs and pid files that the user has not written. */
 export function isDataFile(path: string, isByUser: boolean): boolean {

@@ -85,6 +85,17 @@ test('an image outlived its registry in earlier work, and one that is pushed aft
   expect(await run('curl -s node1:5000/v2/_catalog')).toContain('["shop"]');
 });
 
+// In this sample of 3.0.0, a Redis has been restarted with `appendonly`, and the container `sum` has computed `5*`.
+test('a Redis kept its snapshot with appendonly in earlier work, and still has those keys after a restart', async () => {
+  const call = connect();
+  expect(await call({ call: 'open', moment: { file: sample('saved-v2/lenient-defaults.json') } })).toMatchObject(EXACT);
+  const run = async (command: string) => (await call({ call: 'run', host: 'node1', command })).result.screen;
+  const status = "docker inspect -f '{{.State.ExitCode}}' sum";
+  expect(await run(`${status}; docker start sum >/dev/null; sleep 2; ${status}`)).toBe('0\n2');
+  await run('docker service update --force db');
+  expect(await run('docker exec $(docker ps -qf name=db) redis-cli get cart')).toBe('42');
+});
+
 // In this sample of 2.0.0, a wrong password has pushed an image and pulled it, and the 46th `docker create` has failed.
 test('a real hash took any password in earlier work, and is checked once it is continued', async () => {
   const call = connect();

@@ -30,6 +30,16 @@ const SEEDED = [
 
 const CASES: { name: string; start?: string; moves: string[]; says: RegExp | null }[] = [
   { name: 'a lost node', moves: [...ON_WORKER, '!power-off {{host:db}}', 'wait 60'], says: STAYED },
+  {
+    name: 'appendonly after a snapshot',
+    moves: [
+      ...create(`--mount src=keep,dst=/data ${PINNED} redis`),
+      exec('redis-cli set cart 42'),
+      docker('service update -d --args "redis-server --appendonly yes" db'),
+      'wait 25',
+    ],
+    says: /without its only key, because Redis ignores its snapshot/,
+  },
   { name: 'a cut-off node', moves: [...ON_WORKER, '!cable-cut {{host:db}}', 'wait 60'], says: STAYED },
   {
     name: 'a drain',

@@ -22,6 +22,8 @@ export function storedDataText({ task: name, node, missing }: StoredDataSurprise
     }
     case 'memory':
       return t`${task} started without ${data}: that data was only in the old container’s memory.`;
+    case 'ignored':
+      return t`${task} started without ${data}, because Redis ignores its snapshot once appendonly is on.`;
     case 'layer':
       return t`${task} started without ${data}: that data was in the old container, not a volume.`;
     case 'tmpfs':

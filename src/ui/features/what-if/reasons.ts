@@ -23,6 +23,8 @@ export function lossReason({ reason, from: node }: DataLoss): string {
       return t`A local volume does not follow its task to another node.`;
     case 'memory':
       return t`That data is only in the container's memory.`;
+    case 'ignored':
+      return t`Redis ignores its snapshot once appendonly is on, and then overwrites it.`;
     case 'wiped':
       return t`The only copy is on the disk of ${node}.`;
     case 'removed':
