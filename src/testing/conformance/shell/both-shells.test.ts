@@ -60,9 +60,9 @@ describe.each([
   test('in a container', () => expect(inContainer(line)).toBe(`sh: ${container}\n`));
 });
 
-test('unlike bash, both forgive a missing last operand', async () => {
-  expect(await onHost('echo $((1+))')).toBe('1\n');
-  expect(inContainer('echo $((1+))')).toBe('1\n');
+test('both refuse a missing last operand', async () => {
+  expect(await onHost('echo $((1+))')).toContain('operand expected');
+  expect(inContainer('echo $((1+))')).toContain('arithmetic syntax error');
 });
 
 test('endless nesting and runaway variables do not stop the simulation', () => {
