@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { crashError } from '../../../diagnosis/facts/situation/crash-line.ts';
 import { explainOldMount } from '../../../diagnosis/words/findings/task-words.ts';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { explainCheck } from '../../../diagnosis/words/mismatches/check-text.ts';
 import { POSTGRES_DATA } from '../../../images/catalogue/stores-postgres.ts';
 import { mostRelevantLine } from '../../../lib/error-line.ts';
@@ -65,7 +66,8 @@ export function explainExit(subject: Subject, evidence: Evidence, onlyCrash = fa
     return { cause: t`The program crashes: “${error}”`, remedy: '', place: { file: crash.file, line: crash.line } };
   const place = places.placeOf(name, ['healthcheck', 'test']);
   const mismatch = explainCheck(failedCheck ?? '');
-  if (mismatch) return { ...mismatch, place };
+  const task = subject.name;
+  if (mismatch) return { ...mismatch, cause: sentences(t`${task} was stopped as unhealthy.`, mismatch.cause), place };
   if (onlyCrash) return {};
   if (failedCheck === undefined) return error ? { cause: t`Its log says: “${error}”` } : {};
   const output = failedCheck.trim();
