@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Keeps the table of invariants in `README.md` in step with the ids that the test code uses. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';

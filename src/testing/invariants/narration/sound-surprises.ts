@@ -116,8 +116,10 @@ function causeClaims({ cause, services }: RequestsSurprise, { truth, trace }: Ob
       };
     case 'absent-node':
       return {
+        // The leader misses a node only some seconds after it was cut off.
         'its nodes take no part': cause.nodes.every(
-          (node) => !truth.nodesOn(node).every(({ id }) => truth.isHeard(id)) || !truth.manager,
+          (node) =>
+            !isReachable(node, truth) || !truth.nodesOn(node).every(({ id }) => truth.isHeard(id)) || !truth.manager,
         ),
       };
     case 'firewall':
