@@ -1,4 +1,5 @@
 // Tells `npm run texts` (lingui extract) where the page's texts are. See src/ui/README.md.
+import babel from '@lingui/cli/api/extractors/babel';
 import { formatter } from '@lingui/format-po';
 import { translations } from './src/tooling/site/build-page.mjs';
 
@@ -13,6 +14,10 @@ export default {
       ),
       exclude: ['**/*.test.*'],
     },
+  ],
+  // Most files have no text, and parsing them would take most of the time.
+  extractors: [
+    { ...babel, extract: (file, code, ...rest) => /lingui|i18n/.test(code) && babel.extract(file, code, ...rest) },
   ],
   // Entries name no source file, so moving code leaves the catalogue untouched.
   format: formatter({ origins: false, printPlaceholdersInComments: false }),
