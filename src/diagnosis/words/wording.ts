@@ -1,6 +1,7 @@
 /** The type of a caption's text (the two lines that explain the cluster), and formatting helpers for all messages. */
 import { plural } from '@lingui/core/macro';
 import { i18n } from '#i18n';
+import { memoized } from '../../lib/memoized.ts';
 import { numberText } from '../../lib/number-text.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
 
@@ -37,9 +38,10 @@ export const captionLines = (lead: string, ...rest: string[]): CaptionText => ({
 /** Wraps a command, an option or a key in backticks. The page sets it as code, and plain text keeps them. */
 export const code = (text: string): string => `\`${text}\``;
 
+const listFormatOf = memoized((locale) => new Intl.ListFormat(locale === 'en' ? 'en-GB' : locale));
+
 /** Joins names as the page's language does: `a, b and c`. */
-export const joinNames = (names: readonly string[]): string =>
-  new Intl.ListFormat(i18n.locale === 'en' ? 'en-GB' : i18n.locale).format(names);
+export const joinNames = (names: readonly string[]): string => listFormatOf(i18n.locale).format(names);
 
 /** Lists up to four items. More become "a, b, c and 2 more". `sizes` says how many things each item stands for. */
 export function shortList(items: readonly string[], sizes: readonly number[] = []): string {
