@@ -4,8 +4,8 @@ import { supportedV8Flags } from './src/testing/v8-flags.ts';
 import { englishMacros } from './src/tooling/english-macros.mjs';
 import { binaries } from './src/tooling/plugins/binaries.mjs';
 import { constantImports } from './src/tooling/testing/constant-imports.mjs';
+import { LongestFirst } from './src/tooling/testing/longest-first.mjs';
 import { projects } from './src/tooling/testing/projects.mjs';
-import { TAGS } from './src/tooling/testing/tiers.mjs';
 import { workers } from './src/tooling/testing/workers.mjs';
 
 export default defineConfig({
@@ -19,14 +19,15 @@ export default defineConfig({
       reporter: ['text-summary', 'html'],
       reportsDirectory: '.cache/coverage',
     },
-    tags: TAGS,
+    tags: [{ name: 'slow', description: 'A whole file that `npm test` leaves to `npm run test:all`.' }],
     // Keeps transformed files for the other projects and for later runs.
     fsModuleCache: true,
     css: { include: [/tokens\.css/] },
     maxWorkers: workers,
+    sequence: { sequencer: LongestFirst },
     // These limits only catch hangs, since shared machines can stall for seconds. `npm run bench` measures speed.
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
     // Most of the time goes into simulations. Functions are optimised later than in `src/testing/runner/simulate.ts`: a mutant is soon thrown away.
     execArgv: supportedV8Flags([
       '--max-inlined-bytecode-size-cumulative=250',

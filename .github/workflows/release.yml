@@ -11,11 +11,8 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
-  long:
-    uses: ./.github/workflows/long.yml
-
   release:
-    needs: [test, long]
+    needs: test
     runs-on: ubuntu-latest
     permissions:
       contents: write

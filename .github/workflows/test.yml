@@ -16,7 +16,13 @@ jobs:
       options: --init --shm-size=2g
     timeout-minutes: 45
     steps:
+      # One test updates from the build of an earlier release.
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+        env:
+          HOME: /root
       - run: .ci/run
         env:
           # Firefox refuses a home folder that belongs to another user, as the runner's does.

@@ -7,7 +7,6 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { hasProgram, skipUnless } from '../testing/requirements.ts';
-import { SHARDS } from './testing/shards.mjs';
 
 const read = (file) => readFileSync(file, 'utf8');
 const manifest = JSON.parse(read('package.json'));
@@ -33,21 +32,10 @@ test("the workflows test the Node.js that is required, which is that of the watc
   expect(read('src/node/watch/Dockerfile')).toContain(`NODE_IMAGE=node:${major}-`);
 });
 
-test('a release and a weekly workflow run every shard of the long tests', () => {
-  const { on, jobs } = workflow('long');
-  expect(jobs.long.strategy.matrix.shard).toEqual(Object.keys(SHARDS));
-  expect(on.schedule).toHaveLength(1);
-  expect(workflow('release').jobs).toMatchObject({
-    long: { uses: './.github/workflows/long.yml' },
-    release: { needs: expect.arrayContaining(['long']) },
-  });
-});
-
-test('each file of unit tests is in exactly one shard', { tags: ['long'] }, () => {
-  const list = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly'];
-  const filesOf = (args) => execFileSync(process.execPath, [...list, ...args], { encoding: 'utf8' }).match(/src\/.+/g);
-  const shards = Object.values(SHARDS).filter(({ runner }) => runner === 'unit');
-  expect(shards.flatMap(({ args }) => filesOf(args)).sort()).toEqual(filesOf([]).sort());
+test('a release and the site wait for the tests', () => {
+  const test = { uses: './.github/workflows/test.yml' };
+  expect(workflow('release').jobs).toMatchObject({ test, release: { needs: 'test' } });
+  expect(workflow('site').jobs).toMatchObject({ test, deploy: { needs: 'test' } });
 });
 
 test('git keeps the line endings with core.autocrlf=true', (context) => {
@@ -63,9 +51,11 @@ test('git keeps the line endings with core.autocrlf=true', (context) => {
   expect(read(join(cwd, 'copy/a.ts'))).toBe('one\ntwo\n');
 });
 
-test("the README's commands are npm start, npm test, and a check that runs as printed", () => {
+test("the README's commands are npm start, the tests, and a check that runs as printed", () => {
   const commands = read('README.md').match(/(?<=^|`)np[mx] [^`#\n]*[^`#\s]/gm);
-  const [check, ...others] = commands.filter((command) => !['npm start', 'npm test'].includes(command));
+  const [check, ...others] = commands.filter(
+    (command) => !['npm start', 'npm test', 'npm run test:all'].includes(command),
+  );
   expect({ check, others }).toEqual({ check: expect.stringMatching(/^npm run -s check /), others: [] });
   expect(spawnSync(check, { shell: true, encoding: 'utf8' })).toMatchObject({
     status: 0,

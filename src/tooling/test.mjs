@@ -1,38 +1,19 @@
-// `npm test`, with `--rest` `npm run test:rest`, and with `--long` `npm run test:long`. Each test belongs to one of the
-// three (see docs/testing.md). The last line is `N passed, N failed` over all steps.
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+// `npm test`, and with `--all` `npm run test:all`. `--rest` runs only what the second adds to the first, for `.ci/run`.
+// The last line is `N passed, N failed` over all steps.
 import { lookForChromium } from './chromium.mjs';
-import { ensurePackages, root } from './ensure.mjs';
-import { SHARDS } from './testing/shards.mjs';
+import { ensurePackages } from './ensure.mjs';
 import { browserTests, otherBrowsers, step, unitTests } from './testing/steps.mjs';
-import { FILTERS } from './testing/tiers.mjs';
 import { workers } from './testing/workers.mjs';
 
 /** @typedef {import('./testing/steps.mjs').Tally} Tally */
 
-const USAGE = `usage: npm run test:fast             the fast tests, while you work
-       npm test                      the checks, and the fast and medium tests, for every commit
-       npm run test:rest             the slow tests, which CI runs after that
-       npm run test:long [SHARD...]  the long tests: ${Object.keys(SHARDS).join(', ')}
-       npx vitest run FILE           single unit tests
-       npx playwright test FILE      single browser tests`;
-
-/** The journeys need only the English page, and `dist` is always a whole site. */
-const JOURNEY_SITE = 'node_modules/.cache/swarmscope-journeys';
-
-/**
- * The journeys are the medium browser tests. Playwright would compile every spec file just to read its tags.
- * @type {() => string[]}
- */
-const journeyFiles = () =>
-  readdirSync(join(root, 'e2e'))
-    .map((name) => `e2e/${name}`)
-    .filter((file) => file.endsWith('.spec.ts') && readFileSync(join(root, file), 'utf8').includes('@medium'));
+const USAGE = `usage: npm test                  types, lint and the quick unit tests
+       npm run test:all          everything, with the build and the browsers
+       npx vitest run FILE       single unit tests
+       npx playwright test FILE  single journeys`;
 
 /** The longest come first. */
 const CHECKS = {
-  build: ['node_modules/vite/bin/vite.js', 'build', '--bypass-lock', '--logLevel=warn', `--outDir=${JOURNEY_SITE}`],
   types: ['src/tooling/types.mjs'],
   imports: [
     'node_modules/dependency-cruiser/bin/dependency-cruiser.mjs',
@@ -48,66 +29,50 @@ const CHECKS = {
 /** @type {Tally[]} */
 const tallies = [];
 
-/** @type {ReturnType<typeof lookForChromium> | undefined} */
-let chromium;
-
-/** @type {typeof browserTests} */
-async function inChromium(title, args, options) {
-  /** @type {(reason: string) => Tally} */
-  const notRun = (reason) => ({ passed: 0, failed: [`${title} did not run. ${reason}`], skipped: [] });
-  if (tallies.some(({ failed }) => failed.includes('build'))) return notRun('The build failed.');
-  chromium ??= lookForChromium();
-  const found = await chromium;
-  if ('problem' in found) return notRun(found.problem);
-  return browserTests(title, args, { ...options, env: { ...options.env, SWARMSCOPE_CHROMIUM: found.path } });
-}
-
-const buildSite = () => step('build', ['src/tooling/build.mjs', '--if-changed', '--logLevel', 'warn']);
-
 async function quick() {
-  console.log(`Checking the source, then running unit tests and journeys, ${workers} at a time ...`);
-  const env = { NODE_ENV: 'production', SWARMSCOPE_LANGUAGE: 'en' };
+  console.log(`Checking the source, then running the quick unit tests, ${workers} at a time ...`);
   // All workers take from the one iterator.
   const waiting = Object.entries(CHECKS).values();
   const work = async () => {
-    for (const [title, command] of waiting) tallies.push(await step(title, command, { env }));
+    for (const [title, command] of waiting) tallies.push(await step(title, command));
   };
   await Promise.all(Array.from({ length: workers }, work));
-  tallies.push(await unitTests('unit tests', FILTERS.upToMedium.unit));
-  tallies.push(
-    await inChromium('journeys', [...FILTERS.upToMedium.browser, ...journeyFiles()], {
-      env: { SWARMSCOPE_BUILD: JOURNEY_SITE },
-    }),
-  );
+  tallies.push(await unitTests('quick unit tests', ['--tagsFilter=!slow']));
 }
 
+/** @type {(reason: string) => void} */
+const failBrowserTests = (reason) =>
+  void tallies.push({ passed: 0, failed: [`The tests in Chromium did not run. ${reason}`], skipped: [] });
+
 async function rest() {
-  tallies.push(await buildSite());
-  tallies.push(await unitTests('slow unit tests', FILTERS.slow.unit));
-  tallies.push(await inChromium('browser tests', FILTERS.slow.browser, {}));
+  console.log(`Building the site, then running the slow unit tests and the browser tests, ${workers} at a time ...`);
+  const build = await step('build', ['src/tooling/build.mjs', '--if-changed', '--logLevel', 'warn']);
+  tallies.push(build, await unitTests('slow unit tests', ['--tagsFilter=slow']));
+  if (build.failed.length > 0) return failBrowserTests('The build failed.');
+  const chromium = await lookForChromium();
+  if ('problem' in chromium) failBrowserTests(chromium.problem);
+  else {
+    const env = { SWARMSCOPE_CHROMIUM: chromium.path };
+    tallies.push(await browserTests('components', ['--config=playwright.components.config.ts'], { env }));
+    tallies.push(await browserTests('journeys', ['--grep-invert=@long'], { env }));
+  }
   tallies.push(await otherBrowsers());
 }
 
-/** @param {string[]} names */
-async function long(names) {
-  const shards = Object.entries(SHARDS).filter(([name]) => names.length === 0 || names.includes(name));
-  if (shards.some(([, { runner }]) => runner === 'browser')) tallies.push(await buildSite());
-  for (const [name, { runner, args }] of shards) {
-    const run = runner === 'browser' ? inChromium : unitTests;
-    tallies.push(await run(name, [...FILTERS.long[runner], ...args], { isVerbose: true }));
-  }
-}
+const PARTS = new Map([
+  ['', [quick]],
+  ['--rest', [rest]],
+  ['--all', [quick, rest]],
+]);
 
-const [mode, ...names] = process.argv.slice(2);
-const isHelp = process.argv.includes('--help') || process.argv.includes('-h');
-if (isHelp || (mode === '--long' && !names.every((name) => Object.hasOwn(SHARDS, name)))) {
+const args = process.argv.slice(2);
+const parts = PARTS.get(args.join(' '));
+if (!parts) {
   console.error(USAGE);
-  process.exit(isHelp ? 0 : 2);
+  process.exit(args.includes('--help') || args.includes('-h') ? 0 : 2);
 }
 ensurePackages();
-if (mode === '--long') await long(names);
-else if (mode === '--rest') await rest();
-else await quick();
+for (const part of parts) await part();
 
 const failures = tallies.flatMap(({ failed }) => failed);
 for (const reason of new Set(tallies.flatMap(({ skipped }) => skipped))) console.log(`skipped: ${reason}`);

@@ -1,4 +1,3 @@
-// @module-tag medium
 import { expect, test } from 'vitest';
 import { LessonPlayer } from '../../testing/fixtures/lesson-player.ts';
 import { readLessonFile } from './lesson-formats.ts';

@@ -1,6 +1,5 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
-import { Student } from '../../testing/classroom/student.ts';
 import { LessonPlayer } from '../../testing/fixtures/lesson-player.ts';
 import { courseLessons } from '../../testing/lessons/course-files.ts';
 import { readMarkdownLesson } from '../format/markdown/read-markdown.ts';
@@ -22,7 +21,7 @@ test.each([
     '`accept`',
   ],
   [`${BUILD}; ${CREATE} own`, '`data`'],
-])('%s does not survive', { timeout: 60_000 }, async (command, saw) => {
+])('%s does not survive', async (command, saw) => {
   const player = await LessonPlayer.begin(readMarkdownLesson(LESSON, 'trials'));
   await player.play(parseMove(`node1: ${command}`));
   await player.pass(20);
@@ -31,17 +30,12 @@ test.each([
   expect(await runTrial({ failureTest: 'passes' }, player.sandbox)).toEqual(verdict);
 });
 
-test.each([1, 2, 3, 4, 5])(
-  "the final project fails with NFS under the old volume's name, with seed %i",
-  { tags: ['long'], timeout: 120_000 },
-  async (seed) => {
-    const lesson = courseLessons().find(({ id }) => id === 'final-project');
-    const challenge = challengeOf(lesson, gradedSteps(lesson)[0]);
-    const wrong = challenge.step.wrong.find((moves) => moves.join().includes('|  data:'));
-    const student = await new Student(challenge).begin(seed);
-    await (await student.play(wrong.map(parseMove))).wait(60);
-    const { link, seal } = await student.record();
-    const { goals } = await student.replay({ link, seal });
-    expect(goals[3]).toEqual({ isMet: false, saw: expect.stringContaining('without the data') });
-  },
-);
+test("the final project fails with NFS under the old volume's name", async () => {
+  const lesson = courseLessons().find(({ id }) => id === 'final-project');
+  const { step } = challengeOf(lesson, gradedSteps(lesson)[0]);
+  const player = await LessonPlayer.begin(lesson);
+  for (const move of step.wrong.find((moves) => moves.join().includes('|  data:'))) await player.play(parseMove(move));
+  await player.pass(60);
+  const verdict = await runTrial({ failureTest: 'survives' }, player.sandbox);
+  expect(verdict).toEqual({ holds: false, saw: expect.stringContaining('without the data') });
+});

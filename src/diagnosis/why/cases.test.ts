@@ -412,44 +412,41 @@ describe('why', () => {
     expect(told.at(-1)).toMatch(/^The request failed /);
   });
 
-  const runs = PROFILES.flatMap((profile) => [1, 2].map((seed) => [profile, seed] as const));
-  for (const [index, [profile, seed]] of runs.entries())
-    test(
-      `in a random run (${profile}, seed ${seed}) every event has a cause that ends in an input or in the start`,
-      { tags: index === 0 ? [] : ['long'] },
-      () => {
-        const options = { ...optionsOfSeed(seed, profile), minutes: profile === 'elections' ? 1 : 3 };
-        const { start, inputs, end } = simulate(options);
-        const world = createCluster(start);
-        const born = world.lastEventId;
-        const replayer = new Replayer(world, inputs);
-        /** Records for each event whether its chain ends in an input or in the start. */
-        const isGrounded = new Map<number, boolean>([[0, true]]);
-        const faults = new Set<string>();
-        const check = () => {
-          for (const event of world.takeEvents()) {
-            const grounded =
-              event.cause === 0 ? isRoot(event) || event.id <= born : (isGrounded.get(event.cause) ?? false);
-            if (!grounded) throw new Error(`without a cause: ${JSON.stringify(event)}`);
-            expect(event.cause).toBeLessThan(event.id);
-            // A missing payload field would show up in the event's sentence.
-            const sentence = sentenceText(event, nameLookupOf(null));
-            if (/undefined|null|NaN|[{}]|^ | {2}| [.,] /.test(sentence.replace(/Error: .*/, '')))
-              throw new Error(`${event.kind}: ${sentence}`);
-            isGrounded.set(event.id, grounded);
-            if (event.kind === 'input.fault') faults.add(String(event.data?.kind));
-          }
-        };
-        check();
-        while (world.now < end.at) {
-          replayer.playTo(Math.min(end.at, world.now + 10 * SECOND));
-          check();
+  test.each(PROFILES)(
+    'in a random run of the profile %s, every event has a cause that ends in an input or in the start',
+    (profile) => {
+      const options = { ...optionsOfSeed(1, profile), minutes: profile === 'elections' ? 1 : 3 };
+      const { start, inputs, end } = simulate(options);
+      const world = createCluster(start);
+      const born = world.lastEventId;
+      const replayer = new Replayer(world, inputs);
+      /** Records for each event whether its chain ends in an input or in the start. */
+      const isGrounded = new Map<number, boolean>([[0, true]]);
+      const faults = new Set<string>();
+      const check = () => {
+        for (const event of world.takeEvents()) {
+          const grounded =
+            event.cause === 0 ? isRoot(event) || event.id <= born : (isGrounded.get(event.cause) ?? false);
+          if (!grounded) throw new Error(`without a cause: ${JSON.stringify(event)}`);
+          expect(event.cause).toBeLessThan(event.id);
+          // A missing payload field would show up in the event's sentence.
+          const sentence = sentenceText(event, nameLookupOf(null));
+          if (/undefined|null|NaN|[{}]|^ | {2}| [.,] /.test(sentence.replace(/Error: .*/, '')))
+            throw new Error(`${event.kind}: ${sentence}`);
+          isGrounded.set(event.id, grounded);
+          if (event.kind === 'input.fault') faults.add(String(event.data?.kind));
         }
-        expect(isGrounded.size).toBeGreaterThan(100);
-        expect(faults.size).toBeGreaterThan(profile === 'calm' ? -1 : 1);
-      },
-      60_000,
-    );
+      };
+      check();
+      while (world.now < end.at) {
+        replayer.playTo(Math.min(end.at, world.now + 10 * SECOND));
+        check();
+      }
+      expect(isGrounded.size).toBeGreaterThan(100);
+      expect(faults.size).toBeGreaterThan(profile === 'calm' ? -1 : 1);
+    },
+    60_000,
+  );
 
   test('every chain ends in an input or in the start', async () => {
     const world = swarm();

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Checks that the classic network puzzles happen, and that Why gives their cause and remedy. */
 
 import { expect, test } from 'vitest';
@@ -106,7 +105,7 @@ test('a small MTU stops only large requests', () => {
   expect(why(world, networkRef(world, 'ingress'))).toMatch(/^Why do large packets get lost.*node2.*driver.mtu=1350/);
 });
 
-test('IPVS forgets a connection after 900 idle seconds, unless keepalives come sooner', { tags: ['long'] }, () => {
+test('IPVS forgets a connection after 900 idle seconds, unless keepalives come sooner', () => {
   const world = swarm();
   publish(world, 'plain', 8001);
   publish(world, 'kept', 8002, { 'net.ipv4.tcp_keepalive_time': '600' });

@@ -1,4 +1,3 @@
-// @module-tag medium
 import { describe, expect, it } from 'vitest';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { swarmOf } from '../../testing/fixtures/cli-user.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Why names the cause that the engine reports, where the order of events suggests another or none. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';

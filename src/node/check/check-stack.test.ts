@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { formatReport } from '../../stacks/report/report-formats.ts';
-import { testEvery } from '../../testing/fixtures/sample.ts';
 import { openStack } from '../../testing/fixtures/tested-stack.ts';
 import verdicts from '../../testing/testdata/verdicts.json' with { type: 'json' };
 import { InputError } from '../library/read-stack-files.ts';
@@ -20,7 +19,7 @@ function check(text, ...options) {
   return checkStack(readArguments([path, '--nodes', '1+1', ...options]), {});
 }
 
-test('reads .env, keeps its values out of the report, and names the line to change', { timeout: 60_000 }, async () => {
+test('reads .env, keeps its values out of the report, and names the line to change', async () => {
   writeFileSync(join(folder, '.env'), 'DATA=very-private-name\n');
   const report = await check('services:\n  db:\n    image: redis:7\n    volumes: ["/srv/$DATA:/data"]\n');
   const failure = report.experiments.flatMap(({ failures }) => failures).find(({ is }) => is === 'data-lost');
@@ -28,7 +27,7 @@ test('reads .env, keeps its values out of the report, and names the line to chan
   expect(JSON.stringify(report)).not.toContain('very-private-name');
 });
 
-test('tells of each supply for pasted text once', { timeout: 60_000 }, async () => {
+test('tells of each supply for pasted text once', async () => {
   const path = join(folder, 'answer.md');
   const web = '{ image: "nginx:$TAG", env_file: web.env, secrets: [token], networks: [edge] }';
   const externals = '  secrets: { token: { external: true } }\n  networks: { edge: { external: true } }\n';
@@ -57,7 +56,7 @@ test('overrides nothing in a file that Docker refuses', async () => {
   await expect(check('services:\n  web: { image: nginx, networks: [edge] }\n')).rejects.toThrow('undefined network');
 });
 
-test.each([400, 33_000])('masks a token of %i characters in a log line', { timeout: 60_000 }, async (length) => {
+test.each([400, 33_000])('masks a token of %i characters in a log line', async (length) => {
   writeFileSync(join(folder, '.env'), `TOKEN=${'PRIVATE'.padEnd(length, 'x7')}\n`);
   const report = await check('services:\n  a: { image: alpine, command: [sh, -c, "echo bad $TOKEN; exit 1"] }\n');
   expect(report.experiments[0].failures[0].cause).toContain('“bad ${TOKEN}”');
@@ -75,7 +74,7 @@ test.each([
   ['.env has more than 5000 variables', invalid, lines(5001, (i) => `V${i}=1`)],
   ['expand to more than', invalid, `V0=ab\n${lines(23, (i) => `V${i + 1}=$V${i}$V${i}`)}`],
   ['expand to more than', invalid + lines(600, (i) => `x-${i}: $V`), `V=${'a'.repeat(20_000)}`],
-])('refuses with "%s"', { timeout: 60_000 }, async (message, text, dotEnv) => {
+])('refuses with "%s"', async (message, text, dotEnv) => {
   writeFileSync(join(folder, '.env'), dotEnv);
   await expect(check(text)).rejects.toThrow(message);
 });
@@ -89,22 +88,13 @@ test.each(['    env_file: big\n', 'secrets: { a: { file: big } }\n', 'configs: {
   },
 );
 
-testEvery(6, verdicts)('gives the right verdict on $id', async ({ stack, args, exit, expect: wanted, reject }) => {
+test.each(verdicts)('gives the right verdict on $id', async ({ stack, args, exit, expect: wanted, reject }) => {
   const report = await check(stack, '--nodes', '3+2', ...args);
   const text = formatReport(report, 'text');
   expect(report.passed, text).toBe(exit === 0);
   if (wanted) expect(text).toMatch(new RegExp(wanted));
   if (reject) expect(text).not.toMatch(new RegExp(reject));
 });
-
-test.each(verdicts)(
-  'gives $id the same verdict with five seeds',
-  { timeout: 600_000, tags: ['long'] },
-  async ({ stack, args, exit }) => {
-    for (const seed of '12345')
-      expect((await check(stack, '--nodes', '3+2', ...args, '--seed', seed)).passed, seed).toBe(exit === 0);
-  },
-);
 
 test.each([
   ['passes', 'pg-twins'],
@@ -117,7 +107,7 @@ test.each([
   expect(verdict).toEqual({ holds: false, saw: expect.stringContaining(report.lead) });
 });
 
-test('a folder is judged without its override file, as docker stack deploy runs it', { timeout: 60_000 }, async () => {
+test('a folder is judged without its override file, as docker stack deploy runs it', async () => {
   const project = mkdtempSync(join(folder, 'project-'));
   writeFileSync(join(project, 'docker-compose.yml'), 'services:\n  web: { image: "nginx:1.26", command: "false" }\n');
   writeFileSync(join(project, 'docker-compose.override.yml'), 'services:\n  web: { command: sleep infinity }\n');

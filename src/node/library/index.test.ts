@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { createSwarm } from './index.ts';
 
@@ -32,7 +33,7 @@ test('a stack recovers from the loss of a worker', async () => {
   expect((await swarm.request('node1', 'GET', `/nodes?filters=${filters}`)).body).toHaveLength(2);
 });
 
-test('the seed alone decides the outcome, also when swarms run side by side', { tags: ['long'] }, async () => {
+test('the seed alone decides the outcome, also when swarms run side by side', async () => {
   const [first, again, other] = await Promise.all([7, 7, 8].map(async (seed) => (await loseWorker(seed)).snapshot()));
   expect(again).toEqual(first);
   expect(other?.tasks).not.toEqual(first?.tasks);

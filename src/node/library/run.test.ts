@@ -46,7 +46,7 @@ test('a loop that sleeps is never slowed down', async () => {
   expect(await run('node1', loop)).toMatchObject({ exit: 0, stderr: '', timedOut: false });
 });
 
-describe('a command that would never end returns, and the shell stays usable', { timeout: 60_000 }, () => {
+describe('a command that would never end returns, and the shell stays usable', () => {
   async function returns(command, expected) {
     const { run } = await createSwarm({ start: '1+0' });
     await run('node1', 'kept=yes');
@@ -79,10 +79,10 @@ describe('a command that would never end returns, and the shell stays usable', {
     ["awk 'BEGIN { while (1); }'", { timedOut: true }],
     ["docker run alpine sh -c 'while true; do echo x; done'", { timedOut: true }],
     ["trap '' INT; ssh node1 'while :; do :; done'", { timedOut: true }],
-  ])('%s', { tags: ['long'] }, returns);
+  ])('%s', returns);
 });
 
-test('an endless loop is stopped at the same point in every run', { tags: ['long'] }, async () => {
+test('an endless loop is stopped at the same point in every run', async () => {
   const count = async (): Promise<string> => {
     const { run } = await createSwarm({ start: '1+0' });
     await run('node1', 'while :; do ((n++)); done', { timeout: 3 });

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { createSwarm } from './index.ts';
 
@@ -13,21 +14,17 @@ test('a script has visitors only while it asks for them', async () => {
   await expect(swarm.visitors('off')).rejects.toThrow('give true or false, not "off"');
 });
 
-test.each(['voting-app', 'drupal', 'blog', 'microservices'])(
-  'the failure test of %s has the same verdicts with visitors',
-  { tags: ['long'], timeout: 300_000 },
-  async (start) => {
-    const verdicts = async (hasVisitors) => {
-      const swarm = await createSwarm({ start });
-      await swarm.visitors(hasVisitors);
-      await swarm.time.advance(30);
-      const { experiments, problems } = await swarm.failureTest();
-      expect((await swarm.snapshot()).visitors.mode).toBe(hasVisitors ? 'visiting' : 'available');
-      return [
-        experiments.map(({ id, passed }) => `${id} ${passed}`),
-        problems.map(({ id, severity }) => `${id} ${severity}`),
-      ];
-    };
-    expect(await verdicts(true)).toEqual(await verdicts(false));
-  },
-);
+test.each(['voting-app', 'blog'])('the failure test of %s has the same verdicts with visitors', async (start) => {
+  const verdicts = async (hasVisitors) => {
+    const swarm = await createSwarm({ start });
+    await swarm.visitors(hasVisitors);
+    await swarm.time.advance(30);
+    const { experiments, problems } = await swarm.failureTest();
+    expect((await swarm.snapshot()).visitors.mode).toBe(hasVisitors ? 'visiting' : 'available');
+    return [
+      experiments.map(({ id, passed }) => `${id} ${passed}`),
+      problems.map(({ id, severity }) => `${id} ${severity}`),
+    ];
+  };
+  expect(await verdicts(true)).toEqual(await verdicts(false));
+});

@@ -132,7 +132,7 @@ test('a slow change gathers no more data to lose', async () => {
   expect(Math.abs(medianOf(later!, 'lostData') - medianOf(unchanged!, 'lostData'))).toBeLessThan(12);
 });
 
-test('at most 1 of 20 changes without an effect is called a difference', { tags: ['long'] }, async () => {
+test('none of five changes without an effect is called a difference', async () => {
   const idle = [
     'true',
     'docker node update --label-add a=b node3',
@@ -142,15 +142,11 @@ test('at most 1 of 20 changes without an effect is called a difference', { tags:
   const changes = Object.fromEntries(
     [...idle, 'docker swarm update --task-history-limit 9'].map((line) => [line, [line]]),
   );
-  let alarms = 0;
-  for (const [seed, node] of ['node5', 'node1', 'node4', 'node2'].entries()) {
-    const swarm = await createSwarm({ seed });
-    await swarm.traffic(2, 'node3:80');
-    await swarm.fault('power-off', node);
-    const [unchanged, ...others] = (await swarm.whatIf({ changes, runs: 20 })).variants.map(asRuns);
-    alarms += others.filter((other) => differencesOf(unchanged!, other).length > 0).length;
-  }
-  expect(alarms).toBeLessThanOrEqual(1);
+  const swarm = await createSwarm({ seed: 0 });
+  await swarm.traffic(2, 'node3:80');
+  await swarm.fault('power-off', 'node5');
+  const [unchanged, ...others] = (await swarm.whatIf({ changes, runs: 20 })).variants.map(asRuns);
+  expect(others.flatMap((other) => differencesOf(unchanged!, other))).toEqual([]);
 });
 
 describe('refuses', async () => {

@@ -6,7 +6,6 @@ import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { PageCall, PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
-import { testEvery } from '../../testing/fixtures/sample.ts';
 import { readMessage } from './read-message.ts';
 import { createSession } from './serve-cluster.ts';
 
@@ -215,12 +214,12 @@ test('the files of a bind mount cannot be written to the prototype of all object
   expect('/a' in {}).toBe(false);
 });
 
-testEvery(2, [15, 100])('each of %i messages with one wrong value is refused or harmless', async (numRuns) => {
+test('each of 30 messages with one wrong value is refused or harmless', async () => {
   const accepted = mutations.map(readMessage).flatMap((reading) => (reading.is === 'message' ? [reading.message] : []));
   await fc.assert(
     fc.property(fc.constantFrom(...accepted), async (message) => {
       expect(await crashesAfter(message)).toEqual([]);
     }),
-    { seed: 1, numRuns, endOnFailure: true },
+    { seed: 1, numRuns: 30, endOnFailure: true },
   );
 });

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** What the watcher sends once others can connect: logs only on request, and nothing without TLS in the example stack. */
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,5 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest';
-import { testEvery } from '../../testing/fixtures/sample.ts';
 import { testStack } from '../../testing/fixtures/tested-stack.ts';
 
 const HEALTH = 'healthcheck: { test: "curl -f localhost", interval: 2s }';
@@ -95,7 +94,7 @@ describe('the failure test', () => {
     expect(swarm.time.now()).toBeCloseTo(report.at / 1e6);
   });
 
-  testEvery(3, WAYS)('fails $about as $is, and passes after the remedy', async (way) => {
+  test.each(WAYS)('fails $about as $is, and passes after the remedy', async (way) => {
     const failures = (await testStack(way.fragile)).failed.flatMap((one) => one.failures);
     expect(failures.length).toBeGreaterThan(0);
     for (const failure of failures)
@@ -107,7 +106,7 @@ describe('the failure test', () => {
     expect((await testStack(way.cured)).failed).toEqual([]);
   });
 
-  test('fails a proxy that keeps the address of a task, and passes with a virtual IP', { tags: ['long'] }, async () => {
+  test('fails a proxy that keeps the address of a task, and passes with a virtual IP', async () => {
     const run = (mode) =>
       testStack(undefined, {
         files: {

@@ -2,11 +2,10 @@
 import { applyPatch } from 'diff';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { testEvery } from '../../testing/fixtures/sample.ts';
+import { seeds } from '../../testing/fixtures/seeds.ts';
 import { openStack, testStack } from '../../testing/fixtures/tested-stack.ts';
 import verdicts from '../../testing/testdata/verdicts.json' with { type: 'json' };
 
-const LONG = { timeout: 600_000, tags: ['long'] };
 /** Their Traefik would add a risk of its own. */
 const shared = (id) => verdicts.find((one) => one.id === id).stack.replace('traefik:v3.1', 'traefik:v3.6.1');
 const NFS = { driver_opts: { type: 'nfs', o: 'addr=nas', device: ':/data' } };
@@ -34,7 +33,7 @@ const slowNginx = {
 const idsOf = ({ problems }) => problems.map(({ id }) => id);
 
 describe('finds exactly these problems', () => {
-  testEvery(4, [
+  test.each([
     ['a pinned database', file({ db: { ...postgres, deploy: on('node4') } }), ['pinned']],
     ['a database without a mount', file({ db: { image: 'elasticsearch:8.15.0' } }), ['data-outside-mount']],
     ['a cache without a mount', file({ cache: { image: 'redis:7' } }), []],
@@ -217,7 +216,7 @@ describe('finds exactly these problems', () => {
 });
 
 describe('a diff keeps the comments, and cures', () => {
-  testEvery(5, [
+  test.each([
     ['data-left-behind', file({ db: { ...postgres, deploy: safe } }), /stop-first/, ['pinned']],
     ['separate-databases', shared('pg-pair'), /replicas: 1/, ['pinned']],
     [
@@ -244,7 +243,7 @@ describe('a diff keeps the comments, and cures', () => {
   });
 });
 
-test('offers no change that brings another error', { tags: ['long'] }, async () => {
+test('offers no change that brings another error', async () => {
   const text = shared('proxy-misplaced');
   expect((await testStack(text)).report.problems).toMatchObject([
     { id: 'needs-manager', fix: null, whyNoFix: expect.stringMatching(/web has another error/) },
@@ -252,14 +251,12 @@ test('offers no change that brings another error', { tags: ['long'] }, async () 
   ]);
 });
 
-test('pins no unknown program beside the server whose folder it mounts', { tags: ['long'] }, async () => {
+test('pins no unknown program beside the server whose folder it mounts', async () => {
   const { report } = await testStack(file({ db: postgres, twin: { ...postgres, image: 'acme/db:1' } }));
   expect(report.problems[0].fix.services).toEqual(['pasted_db']);
 });
 
-test('claims nothing for an unnamed volume, or for the acceptance of a service that did not start', {
-  tags: ['long'],
-}, async () => {
+test('claims nothing for an unnamed volume, or for the acceptance of a service that did not start', async () => {
   const db = { image: 'alpine', command: 'false', 'x-swarmscope': { accept: { pinned: 'Fine' } } };
   const { report } = await testStack(file({ db, registry: { image: 'registry:2' } }));
   expect(report).toMatchObject({ acceptances: [], coverage: [{ tasks: false }, { data: false }] });
@@ -278,7 +275,7 @@ test('a port that serves only statistics is no dead route', async () => {
   );
 });
 
-test('tries no change if the problem did not come from the file', { tags: ['long'] }, async () => {
+test('tries no change if the problem did not come from the file', async () => {
   const { swarm } = await openStack(shared('ok-web'));
   await swarm.waitFor('converged');
   await swarm.run('node1', 'docker service update -q --restart-max-attempts 1 pasted_web');
@@ -315,12 +312,12 @@ test('experiments that share a copy blame only the service at fault', async () =
   expect((await testStack(file(services))).failed.map(({ id }) => id)).toEqual(['second-crash:pasted_b']);
 });
 
-test.each([1, 2, 3, 4, 5])('a proxy that may land on a worker fails with seed %i', LONG, async (seed) => {
+test.each(seeds(2))('a proxy that may land on a worker fails with seed %i', async (seed) => {
   const text = shared('proxy-misplaced').replace('placement: { constraints: [node.role == worker] }', 'replicas: 1');
   expect(idsOf((await testStack(text, { seed })).report)).toContain('needs-manager');
 });
 
-testEvery(3, [
+test.each([
   ['the tools of a stand-in', { ...slowNginx, image: 'acme/app:1' }, /healthcheck/],
   ['the tools of a slim image', { ...slowNginx, image: 'nginx:1.27-alpine-slim' }, /healthcheck/],
   ['the port of a defined program', { ...slowNginx, 'x-swarmscope': { ports: [80] } }, /healthcheck/],
@@ -334,7 +331,7 @@ testEvery(3, [
 
 const bound = (source) => ({ ...postgres, volumes: [`${source}:/var/lib/postgresql/data`] });
 
-testEvery(5, [
+test.each([
   ['a database', file({ db: bound('/srv/pg') })],
   ['a folder that looks shared', file({ db: bound('/mnt/pool/pg') })],
   ['two replicas', file({ db: { ...bound('/srv/pg'), deploy: { replicas: 2 } } })],
@@ -346,7 +343,7 @@ testEvery(5, [
   expect(JSON.stringify(problems.map(({ fix }) => fix))).not.toContain('node.hostname');
 });
 
-testEvery(6, [
+test.each([
   ['confluentinc/cp-zookeeper:7.6.0', '/var/lib/zookeeper', '/var/lib/zookeeper/log', {}],
   ['confluentinc/cp-server:7.6.0', '/var/lib/kafka', '/var/lib/kafka/data', {}],
   ['apache/kafka:3.9.0', '/var/lib/kafka', '/var/lib/kafka/data', { KAFKA_LOG_DIRS: '/var/lib/kafka/data/1' }],
@@ -359,7 +356,7 @@ testEvery(6, [
   expect(fix.changes[0].diff).toContain(`:${folder}\n`);
 });
 
-testEvery(5, [
+test.each([
   [{ image: 'redis:7' }, true],
   [{ image: 'valkey/valkey:8', deploy: { replicas: 5, placement: { max_replicas_per_node: 1 } } }, true],
   [{ command: 'redis-server --save ""' }, false],
@@ -374,7 +371,7 @@ testEvery(5, [
 
 const blog = shared('blog-calls-itself');
 
-testEvery(4, [
+test.each([
   [
     /WORDPRESS_DB_PASSWORD.*differs/,
     blog.replace('localhost', 'db').replace('DB_PASSWORD: example', 'DB_PASSWORD: hunter2'),

@@ -1,4 +1,3 @@
-// @module-tag medium
 import { readdirSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { scenarios } from '../../content/scenarios/scenarios.ts';

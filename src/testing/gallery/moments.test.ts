@@ -1,4 +1,3 @@
-// @module-tag medium
 import { expect, test } from 'vitest';
 import { DRAWINGS } from '../../course/format/page-parts.ts';
 import { MOMENTS, type Moment } from './moments.ts';

@@ -1,6 +1,6 @@
 // @module-tag slow
 /** The four lectures, typed with mistakes, become lessons that end as the class did. */
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { withoutDerived } from '../../course/format/markdown/derived-parts.ts';
 import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';
 import { clusterStateOf, differingNames } from '../../course/keep/cluster-state.ts';
@@ -13,8 +13,6 @@ import { LECTURES, type Lecture } from '../gallery/lectures.ts';
 import { everything } from '../saved-work/perturbations.ts';
 import { endForStudent, takeLecture } from './student-pace.ts';
 import { type Kept, Teacher } from './teacher.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 /** Nobody talks for a round number of seconds. Every fifth `docker` line is mistyped first. After the twelfth line, the teacher kills a node and takes that back. */
 async function give({ start, host, lines }: Lecture): Promise<Teacher> {
@@ -56,7 +54,7 @@ test.each(Object.entries(LECTURES))('the lecture %s', async (_name, lecture) => 
   expect([differingNames(kept.end, clusterStateOf(slow.world)), slow.returns > 0]).toEqual([[], true]);
 });
 
-test('a later engine is steered to the leaders and the placement of the class', { tags: ['long'] }, async () => {
+test('a later engine is steered to the leaders and the placement of the class', async () => {
   const { source, lecture } = await (await give(LECTURES.voting)).keep();
   onTestFinished(everything());
   const student = await takeLecture(readMarkdownLesson(source.replace(/engine: \d+/, 'engine: 1'), ''));
@@ -87,7 +85,7 @@ test('a node that is back before it is marked Down keeps its task, however long 
   expect(differingNames(kept.lecture.end, await endForStudent(kept.lesson, { 2: 40 }))).toEqual([]);
 });
 
-test('a crash loop is left out of the comparison only while it lasts', { tags: ['long'] }, async () => {
+test('a crash loop is left out of the comparison only while it lasts', async () => {
   const teacher = await Teacher.at('1+2');
   await teacher.type('docker service create -d --name db --replicas 2 postgres', 200);
   expect(verdictOn(await teacher.keep())).toContain('ends as your class did, apart from the tasks of db,');
@@ -99,18 +97,14 @@ test('a crash loop is left out of the comparison only while it lasts', { tags: [
 });
 
 // A second manager's loss is a race of timers, and so is the order in which the nodes find the next leader.
-test.each([0, 2.5, 7])(
-  'a lost and regained quorum ends the same at any pace (%d s of talk)',
-  { tags: ['long'] },
-  async (talk) => {
-    const teacher = await Teacher.at('first-swarm');
-    await teacher.type('docker-machine kill node1', 70 + talk, 'node2');
-    const [leader, other] =
-      (await teacher.snapshot()).quorum!.leader === 'node2' ? ['node2', 'node3'] : ['node3', 'node2'];
-    await teacher.type(`docker-machine kill ${other}`, 50, leader);
-    await teacher.type(`docker-machine start ${other}`, 50);
-    const { replay, lesson, lecture } = await teacher.keep();
-    expect(replay.difference).toBeNull();
-    expect(differingNames(lecture.end, await endForStudent(lesson, { 1: 3.3, 2: 90 }))).toEqual([]);
-  },
-);
+test.each([0, 2.5, 7])('a lost and regained quorum ends the same at any pace (%d s of talk)', async (talk) => {
+  const teacher = await Teacher.at('first-swarm');
+  await teacher.type('docker-machine kill node1', 70 + talk, 'node2');
+  const [leader, other] =
+    (await teacher.snapshot()).quorum!.leader === 'node2' ? ['node2', 'node3'] : ['node3', 'node2'];
+  await teacher.type(`docker-machine kill ${other}`, 50, leader);
+  await teacher.type(`docker-machine start ${other}`, 50);
+  const { replay, lesson, lecture } = await teacher.keep();
+  expect(replay.difference).toBeNull();
+  expect(differingNames(lecture.end, await endForStudent(lesson, { 1: 3.3, 2: 90 }))).toEqual([]);
+});

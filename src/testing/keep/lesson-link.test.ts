@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag slow
 /** The link of a kept lecture fits a QR code that a class can scan, and holds all that its replay needs. */
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../course/format/lesson.ts';
@@ -28,7 +28,7 @@ const SEQUEL = [
   'docker service rm result worker',
 ];
 
-test('a lecture of 40 typed commands', { timeout: 240_000 }, async () => {
+test('a lecture of 40 typed commands', async () => {
   const { start, host, lines } = LECTURES.voting;
   const typed = [...lines, ...SEQUEL.map((type) => ({ type, seconds: 15, on: undefined }))];
   expect(typed).toHaveLength(40);

@@ -1,12 +1,11 @@
 // @module-tag slow
-/** Seeded random lectures end as the class did, on the Keep screen and for a student, whatever the pauses. `KEEP_SEEDS` tries more. */
-import { expect, test, vi } from 'vitest';
+/** Seeded random lectures end as the class did, on the Keep screen and for a student, whatever the pauses. */
+import { expect, test } from 'vitest';
 import { differingNames } from '../../course/keep/cluster-state.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
+import { seeds } from '../fixtures/seeds.ts';
 import { endForStudent } from './student-pace.ts';
 import { Teacher } from './teacher.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const ACTIONS = 12;
 
@@ -36,15 +35,13 @@ async function act(teacher: Teacher, random: Random, number: number): Promise<vo
   await teacher.talk(pick([3, 45, 60, 90]) + random.int(1e6) / 1e6);
 }
 
-const seeds = Array.from({ length: Number(process.env.KEEP_SEEDS ?? 3) }, (_, index) => index + 1);
-
-test.each(seeds)('seed %i', async (seed) => {
+test.each(seeds(3))('seed %i', async (seed) => {
   const random = new Random(seedStream(seed, 'lecture'));
   const teacher = await Teacher.at('3+2');
   for (let number = 0; number < ACTIONS; number++) await act(teacher, random, number);
   const { replay, lecture, lesson, source } = await teacher.keep();
   expect(replay.difference, source).toBeNull();
-  if (process.env.KEEP_SEEDS) console.info(`seed ${seed}: ${replay.recorded.engine ? 'unaided' : 'steered'}`);
+  if (process.env.SWARMSCOPE_SEEDS) console.info(`seed ${seed}: ${replay.recorded.engine ? 'unaided' : 'steered'}`);
   const pauses = lesson.steps.map(() => [0, 0, 0, 0, 0.4, 13.7, 120][random.int(7)]!);
   expect(differingNames(lecture.end, await endForStudent(lesson, pauses), lecture.unsteady), source).toEqual([]);
 });

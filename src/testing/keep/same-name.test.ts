@@ -1,12 +1,10 @@
-// @module-tag long
+// @module-tag slow
 /** A service that is removed and created again under its name gets the nodes that it had in class. */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { differingNames } from '../../course/keep/cluster-state.ts';
 import { type Draft, withChapter } from '../../course/keep/draft.ts';
 import { endForStudent } from './student-pace.ts';
 import { type Kept, Teacher } from './teacher.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const CREATE = 'docker service create --name web --replicas 3 -p 8080:80';
 

@@ -1,12 +1,10 @@
-// @module-tag long
+// @module-tag slow
 /** A kept lesson skips the teacher's talking, and a later action still gets the time that it needs. */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { differingNames } from '../../course/keep/cluster-state.ts';
 import { outsideCall } from '../../protocol/outside-call.ts';
 import { endForStudent, LectureStudent } from './student-pace.ts';
 import { type Kept, Teacher } from './teacher.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 async function keptFrom(...lines: [line: string, seconds: number][]): Promise<Kept> {
   const teacher = await Teacher.at('3+2');

@@ -2,10 +2,9 @@
 /** Every lesson of the course can be solved in two ways, is not solved by waiting or by a wrong solution, and has the course's shape. */
 import { describe, expect, test } from 'vitest';
 import { MERGED_LESSONS } from '../../course/outline.ts';
-import { longUnless } from '../fixtures/sample.ts';
 import { courseFiles, courseLessons, lessonVariants } from './course-files.ts';
 import { shapeProblems } from './course-rules.ts';
-import { solve, tryWrongSolutions } from './solve.ts';
+import { solve } from './solve.ts';
 
 const table = courseLessons().map((lesson) => [lesson.id, lesson]);
 
@@ -35,19 +34,11 @@ test('the files are the lessons of the outline', () => {
   expect([...courseFiles('en').keys()].sort()).toEqual(table.map(([id]) => id).sort());
 });
 
-const SLOW_LESSONS = ['final-project', 'raft-snapshots', 'health', 'rush-hour'];
-
-describe.each(attempts)('%s', (name, lesson) => {
-  const isFirst = name.endsWith('(1)');
-  const isSampled = isFirst && ['create-and-scale', 'autolock'].includes(lesson.id);
+describe.each(attempts)('%s', (_, lesson) => {
+  const has = (block) => lesson.steps.some((step) => step[block]);
   test('has the shape of a lesson', () => expect(shapeProblems(lesson)).toEqual([]));
-  test('is solved by its solution, and not before', longUnless(isFirst && !SLOW_LESSONS.includes(lesson.id)), () =>
-    expectSolved(lesson, 'solution'),
-  );
-  test('rejects its wrong solutions, with feedback', longUnless(isSampled), async () => {
-    const { problem, log } = await tryWrongSolutions(lesson);
-    expect(problem, log.slice(-40).join('\n')).toBeNull();
-  });
-  test('accepts a second solution', { tags: ['long'] }, () => expectSolved(lesson, 'alternative'));
-  test('waits for a slow reader', { tags: ['long'] }, () => expectSolved(lesson, 'slow'));
+  // `right-path.test.ts` plays the solutions without these pauses.
+  test('waits for a slow reader, and is then solved by its solution', () => expectSolved(lesson, 'slow'));
+  if (has('wrong')) test('rejects its wrong solutions, with feedback', () => expectSolved(lesson, 'wrong'));
+  if (has('alternative')) test('accepts a second solution', () => expectSolved(lesson, 'alternative'));
 });

@@ -5,7 +5,7 @@ import { type Lesson, solutionOf } from '../../course/format/lesson.ts';
 import { parseMove } from '../../course/format/move.ts';
 import { Rng } from '../../course/incidents/rng.ts';
 import { isPuzzle } from '../../course/outline.ts';
-import { longUnless, testEvery } from '../fixtures/sample.ts';
+import { seeds } from '../fixtures/seeds.ts';
 import { courseLessons } from './course-files.ts';
 import { mischiefFor } from './mischief.ts';
 import { WatchedLesson } from './watched-lesson.ts';
@@ -13,7 +13,6 @@ import { WatchedLesson } from './watched-lesson.ts';
 // A puzzle's solution fits only its starting position. `puzzles.test.ts` has their dead ends.
 const lessons = courseLessons().filter(({ id }) => !isPuzzle(id));
 const table = lessons.map((lesson, index) => [lesson.id, lesson, index] as const);
-const LONG_SEEDS = Number(process.env.MISCHIEF_SEEDS ?? 3);
 
 async function playWithMischief(lesson: Lesson, seed: number): Promise<void> {
   const rng = new Rng(seed);
@@ -37,18 +36,18 @@ async function playWithMischief(lesson: Lesson, seed: number): Promise<void> {
   }
 }
 
-async function expectNoDifference(lesson: Lesson, way: 'solution' | 'alternative'): Promise<void> {
+async function expectNoDifference(lesson: Lesson): Promise<void> {
   const run = await WatchedLesson.begin(lesson);
   for (const [index, step] of lesson.steps.entries()) {
     await run.open(index);
     // A slow reader sees the late effects of the earlier steps.
-    if (way === 'alternative' && step.time !== 'paused') await run.play([parseMove('wait 20')]);
-    await run.solve(way === 'alternative' && step.alternative ? step.alternative.map(parseMove) : solutionOf(step));
+    if (step.time !== 'paused') await run.play([parseMove('wait 20')]);
+    await run.solve(step.alternative ? step.alternative.map(parseMove) : solutionOf(step));
   }
   expect([...run.everDiffered]).toEqual([]);
 }
 
-testEvery(3, [
+test.each([
   ['figure-8', 46, 'a manager leaves while it is still starting'],
   ['pre-vote', 3049, 'the learner does a step early, and later undoes it'],
   ['log-repair', 46, 'the leader restarts while its messages are held'],
@@ -59,14 +58,10 @@ testEvery(3, [
 );
 
 describe.each(table)('%s', (_, lesson, index) => {
-  // Every lesson is played under the tag `long`, and a sample without it.
-  const sampled = longUnless(lesson.id === 'create-and-scale');
-  test('has no dead end after mischief', sampled, () => playWithMischief(lesson, index));
-  test('raises no notice by its solution', sampled, () => expectNoDifference(lesson, 'solution'));
-  test('raises no notice by its alternative', { tags: ['long'] }, () => expectNoDifference(lesson, 'alternative'));
-  test('has no dead end with more seeds', { tags: ['long'], timeout: 300_000 }, async () => {
-    for (let round = 1; round <= LONG_SEEDS; round++) await playWithMischief(lesson, round * 1000 + index);
-  });
+  test.for(seeds(1))('has no dead end after mischief, in round %i', (round) =>
+    playWithMischief(lesson, (round - 1) * 1000 + index),
+  );
+  test('raises no notice by its alternative, or else its solution', () => expectNoDifference(lesson));
 });
 
 test('a challenge about faults raises no notice when it is solved with other faults', async () => {

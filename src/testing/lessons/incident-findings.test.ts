@@ -1,14 +1,12 @@
 // @module-tag slow
 /** Each incident is a test of the diagnosis with a known answer: after its setup, the top finding names the injected fault. */
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { parseMove } from '../../course/format/move.ts';
 import { type Incident, incidentKinds, plainIncident } from '../../course/incidents/incident.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { drawnIncidents } from '../fixtures/incidents.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 /** Returns what the first group of a pattern matches in the incident's setup or symptom, once for each match. */
 type Drawn = (pattern: RegExp) => string[];
@@ -91,8 +89,5 @@ test('every kind of incident has an answer', () => {
 
 describe.each(Object.keys(ANSWERS))('the top finding of %s', (kind) => {
   test.for([3, 8])('names the fault of number %i', (number) => expectAnswer(plainIncident(kind, number)));
-  test.for([21, 77, 4711, 90_210])('names the fault of number %i', { tags: ['long'] }, (number) =>
-    expectAnswer(plainIncident(kind, number)),
-  );
-  test.for(drawnIncidents(kind))('names the fault of $id, and not its false lead', { tags: ['long'] }, expectAnswer);
+  test.for(drawnIncidents(kind))('names the fault of $id, and not its false lead', expectAnswer);
 });

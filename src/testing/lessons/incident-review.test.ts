@@ -1,12 +1,10 @@
 // @module-tag slow
 /** Fixes incidents in other ways than their solutions do, and compares the review with what was really done. */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { parseMove } from '../../course/format/move.ts';
 import { INCIDENT_STEPS, incidentWithId } from '../../course/incidents/incident.ts';
 import { reviewSince } from '../fixtures/incidents.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 const update = (flags: string, service = 'NAME'): string => `node1: docker service update -d ${flags} ${service}`;
 const join = (node: string): string => `${node}: docker swarm join --token {{worker-token}} 192.168.99.101:2377`;
@@ -19,7 +17,7 @@ const addWorker = (number: number, architecture = ''): string[] => [
 /** `NAME` stands for the service that the report is about. */
 type Case = [title: string, id: string, moves: readonly string[]];
 
-const QUICK: Case[] = [
+const CASES: Case[] = [
   ['half a fix', 'incident-3-drained', ['node1: docker node update --availability active node4']],
   [
     'a fix after guesswork',
@@ -51,9 +49,6 @@ const QUICK: Case[] = [
       (node) => `${node}: docker login -u deploy -p sesame 127.0.0.1:5000 && docker pull 127.0.0.1:5000/NAME:1`,
     ),
   ],
-];
-
-const LONG: Case[] = [
   ['a reboot', 'incident-6-easy', ['node4', 'node5'].flatMap((node) => [`!power-off ${node}`, `!power-on ${node}`])],
   ['a demoted manager', 'incident-3-drained', ['node1: docker node demote node3']],
   ['one manager back', 'incident-3-quorum-lost', ['!power-on node1']],
@@ -134,10 +129,7 @@ async function reviewOf(id: string, moves: readonly string[]): Promise<string> {
   return [lesson.about, ...played, '---', summary, ...items.map(({ is, text }) => `${is}: ${text}`), ''].join('\n');
 }
 
-async function expectReview([title, id, moves]: Case): Promise<void> {
+test.for(CASES)('the review of %s', async ([title, id, moves]) => {
   const file = `testdata/incident-reviews/${title.toLowerCase().replaceAll(' ', '-')}.txt`;
   await expect(await reviewOf(id, moves)).toMatchFileSnapshot(file);
-}
-
-test.for(QUICK)('the review of %s', (one) => expectReview(one));
-test.for(LONG)('the review of %s', { tags: ['long'] }, (one) => expectReview(one));
+});

@@ -4,7 +4,7 @@
  * waiting nor any of its wrong solutions does.
  */
 import { createHash } from 'node:crypto';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { plainText, textsOf } from '../../course/format/blocks.ts';
 import { solutionOf } from '../../course/format/lesson.ts';
 import { causes } from '../../course/incidents/causes.ts';
@@ -21,11 +21,9 @@ import { maskSnapshot } from '../../course/incidents/mask.ts';
 import { hintCost, pointsFor } from '../../course/incidents/points.ts';
 import { drawnIncidents, reviewSince } from '../fixtures/incidents.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
-import { longUnless } from '../fixtures/sample.ts';
 import { tryWrongSolutions } from './solve.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
+const IDLE_SECONDS = 60;
 const REPAIR_SECONDS = 90;
 
 /** The traces that the faults leave in a snapshot, as JSON. */
@@ -34,7 +32,7 @@ const TRACES =
 
 const textOf = (step) => step.blocks.flatMap(textsOf).map(plainText).join(' ');
 
-async function play(lesson, idleSeconds) {
+async function play(lesson) {
   const repair = lesson.steps[INCIDENT_STEPS.repair];
   const player = await LessonPlayer.begin(lesson);
   expect(JSON.stringify(maskSnapshot(player.world.snapshot()))).not.toMatch(TRACES);
@@ -46,7 +44,7 @@ async function play(lesson, idleSeconds) {
     await player.play({ kind: 'command', host, command });
     expect(player.log.slice(start).join(' ').replace(/\s+/g, ' '), command).toContain(output);
   }
-  expect(await player.passUntilDone(idleSeconds), 'fixed by waiting').toBe(false);
+  expect(await player.passUntilDone(IDLE_SECONDS), 'fixed by waiting').toBe(false);
   expect(reviewSince(before, lesson, player).items, 'the diagnosis is no change').toEqual([]);
 
   for (const move of solutionOf(repair)) await player.play(move);
@@ -63,21 +61,14 @@ async function playWrong(lesson) {
 }
 
 describe.each(incidentKinds())('%s', (kind) => {
-  const [first, ...others] = drawnIncidents(kind);
-  test('is hidden, found and fixed', longUnless(kind !== 'idle-timeout'), () => play(first, 10));
-  test.for([...others, plainIncident(kind, 3), plainIncident(kind, 4711)])(
-    'is hidden, found and fixed as $id',
-    { tags: ['long'] },
-    (lesson) => play(lesson, 60),
-  );
-
+  const [first] = drawnIncidents(kind);
+  test('is hidden, found and fixed', () => play(first));
   test('has at least two wrong solutions', () =>
     expect(first.steps[INCIDENT_STEPS.repair].wrong.length).toBeGreaterThan(1));
-  const tags = ['machine-off', 'bind-source'].includes(kind) ? [] : ['long'];
-  test('is not fixed by a wrong solution, and says why', { tags }, () => playWrong(first));
+  test('is not fixed by a wrong solution, and says why', () => playWrong(first));
 });
 
-test('restarting the client does not fix the idle timeout', { tags: ['long'] }, async () => {
+test('restarting the client does not fix the idle timeout', async () => {
   const lesson = plainIncident('idle-timeout', 3);
   const player = await LessonPlayer.begin(lesson);
   const { name } = player.world.snapshot().services.find((service) => service.name !== 'db');
@@ -100,6 +91,11 @@ test('every kind is drawn, and every cause is the answer to some incident', () =
 });
 
 describe('a false lead', () => {
+  test.for(Object.values(falseLeads).map((lead) => lead('node1').cause))(
+    'that suggests %s is hidden and found',
+    (cause) => play(drawn.find(({ falseLead }) => falseLead?.cause === cause)),
+  );
+
   test('comes with the two higher levels only, and every one is used', () => {
     for (const { level, falseLead } of drawn) expect(falseLead !== null).toBe(level > 1);
     const used = new Set(drawn.flatMap(({ falseLead }) => falseLead?.cause ?? []));

@@ -10,21 +10,19 @@ import { firstUnsolved, isCompleted, openStep, playActions, playMutants } from '
 const lessons = courseLessons();
 const lessonOf = (id: string): Lesson => lessons.find((lesson) => lesson.id === id)!;
 
-test.each([
-  ['init-and-join', 'The first manager', '192.168.99.101 → 192.168.99.10'],
-  ['create-and-scale', 'From run to service create', '80:80 → 80:8080'],
-])('%s explains the mistakes in "%s", such as %s', async (id, title, change) => {
-  const outcomes = await playMutants(lessonOf(id), [title]);
-  expect(outcomes.map(({ name }) => name)).toContain(`${title}: ${change} in command 1`);
-  expect(outcomes.filter(({ problem }) => problem)).toEqual([]);
-});
+/** Mistakes that must be among those that are tried. */
+const KNOWN: Record<string, string[]> = {
+  'init-and-join': ['The first manager: 192.168.99.101 → 192.168.99.10 in command 1'],
+  'create-and-scale': ['From run to service create: 80:80 → 80:8080 in command 1'],
+};
 
 test.each(paths[0]!.chapters.flatMap(({ lessons }) => lessons))(
   '%s explains or survives every mutant of its solutions',
-  { tags: ['long'], timeout: 900_000 },
+  { timeout: 900_000 },
   async (id) => {
     const outcomes = await playMutants(lessonOf(id));
     expect(outcomes).not.toEqual([]);
+    expect(outcomes.map(({ name }) => name)).toEqual(expect.arrayContaining(KNOWN[id] ?? []));
     expect(outcomes.filter(({ problem }) => problem)).toEqual([]);
   },
 );
@@ -97,7 +95,7 @@ const REPAIRS: Record<string, Repair[]> = {
 
 describe.each(Object.entries(REPAIRS))('%s can be finished by following the hint', (id, repairs) => {
   for (const [title, right, wrong, hint, repair, isAll] of repairs)
-    test(`in "${title}", after "${wrong}" for "${right}"`, { tags: ['long'] }, async () => {
+    test(`in "${title}", after "${wrong}" for "${right}"`, async () => {
       const { steps } = lessonOf(id);
       const index = steps.findIndex((step) => step.title.startsWith(title));
       const player = await LessonPlayer.begin(lessonOf(id));

@@ -102,7 +102,7 @@ async function problemOf(
  * A mutant that completes its step must let the lesson finish. Any other must get a hint, or else an error or a goal's
  * note, after which correcting the command lets the lesson finish.
  */
-export async function playMutants(lesson: Lesson, titles?: readonly string[]): Promise<MutantOutcome[]> {
+export async function playMutants(lesson: Lesson): Promise<MutantOutcome[]> {
   const player = await LessonPlayer.begin(lesson);
   const outcomes: MutantOutcome[] = [];
   for (const [index, step] of lesson.steps.entries()) {
@@ -112,7 +112,6 @@ export async function playMutants(lesson: Lesson, titles?: readonly string[]): P
     if (!step.goals) continue;
     const typedAt = player.world.now;
     if (!(await isCompleted(player))) throw new Error(`the solution does not complete "${step.title}"`);
-    if (titles && !titles.includes(step.title)) continue;
     const solved = player.world.snapshot();
     const reference = { seconds: (solved.now - typedAt) / 1e6 + PATIENCE_SECONDS, specs: specsOf(solved) };
     for (const { change, actions } of mutantsOf(solution, [start.world.snapshot(), solved]))

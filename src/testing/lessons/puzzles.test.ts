@@ -8,6 +8,7 @@ import { challengeOf } from '../../course/grading/challenge.ts';
 import { isPuzzle } from '../../course/outline.ts';
 import { Student } from '../classroom/student.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
+import { seeds } from '../fixtures/seeds.ts';
 import { courseFiles } from './course-files.ts';
 import { WatchedLesson } from './watched-lesson.ts';
 
@@ -61,10 +62,7 @@ describe.each([...files.keys()])('%s', (id) => {
     }
   }
 
-  test('is graded by replay', () => expectGraded(7));
-  test('is graded alike with other seeds', { tags: ['long'] }, async () => {
-    for (let seed = 1; seed <= 6; seed++) await expectGraded(seed * 7919);
-  });
+  test.for(seeds(1))('is graded by replay, in round %i', (round) => expectGraded(round * 7919));
 });
 
 test.each(['!cable-cut node1', 'node2: docker network create spare'])('"%s" is not a move', async (move) => {

@@ -59,7 +59,7 @@ test.each([
   expect(machines.map((machine) => logOf(machine)?.commitIndex)).toEqual([26, 26, 26, 26, 26]);
 });
 
-test('Figure 8 cannot be solved on an engine whose source lacks the commit rule', { tags: ['long'] }, async () => {
+test('Figure 8 cannot be solved on an engine whose source lacks the commit rule', async () => {
   const whole = readMarkdownLesson(courseFiles('en').get('figure-8')!, 'figure-8');
   const lesson = { ...whole, steps: whole.steps.slice(0, 3) };
   const mutant = raftMutants.find(({ name }) => name.startsWith('entries of older terms are committed'))!;

@@ -80,7 +80,7 @@ it('refuses to record a step whose solution fails', async () => {
   await expect(recordLesson({ ...lesson, steps }, platform)).rejects.toThrow('does not meet the goal');
 });
 
-it.each(readableLessons)('the recording of %s replays exactly', { tags: ['long'] }, async (id) => {
+it.each(readableLessons)('the recording of %s replays exactly', async (id) => {
   const { link, steps } = await recordLesson(lessons.get(id), platform);
   const asked = lessons.get(id).steps.slice(0, steps.length);
   expect(steps.map(({ request }) => Boolean(request))).toEqual(asked.map(({ follow }) => Boolean(follow)));

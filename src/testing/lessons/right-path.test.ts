@@ -3,7 +3,6 @@
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import { isEssential, outline } from '../../course/outline.ts';
 import { bundleBarePage } from '../fixtures/bundle-bare-page.mjs';
-import { longUnless } from '../fixtures/sample.ts';
 import { PacedLesson } from './paced-lesson.mjs';
 
 let code = '';
@@ -15,7 +14,7 @@ beforeAll(async () => {
 afterEach(() => tab?.close());
 
 for (const id of outline.flatMap(({ lessons }) => lessons))
-  test(`the solution of ${id} raises no hint or warning`, longUnless(isEssential(id)), async () => {
+  test(`the solution of ${id} raises no hint or warning`, async () => {
     tab = await PacedLesson.open(code, id);
     while (tab.page.shown().step) await tab.solveStep();
     expect([...tab.remarks]).toEqual([]);
@@ -23,7 +22,6 @@ for (const id of outline.flatMap(({ lessons }) => lessons))
 
 test.for(outline.flatMap(({ lessons }) => lessons).filter(isEssential))(
   'in %s, a pause after each story raises none either',
-  { tags: ['long'] },
   async (id) => {
     tab = await PacedLesson.open(code, id);
     while (tab.page.shown().step) await tab.solveStep({ isPatient: true });

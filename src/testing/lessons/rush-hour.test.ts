@@ -9,7 +9,6 @@ import { LessonPlayer } from '../fixtures/lesson-player.ts';
 import { complaintsOf } from '../fixtures/visited.ts';
 import { courseLessons } from './course-files.ts';
 
-const LONG = { tags: ['long'], timeout: 300_000 };
 const lesson = courseLessons().find(({ id }) => id === 'rush-hour');
 
 function figuresOf({ world }) {
@@ -25,7 +24,7 @@ function figuresOf({ world }) {
   };
 }
 
-test.each([10, 120])('the answers are true for a student who stays %i s on each step', LONG, async (seconds) => {
+test.each([10, 120])('the answers are true for a student who stays %i s on each step', async (seconds) => {
   const player = await LessonPlayer.begin(lesson);
   const seen = [];
   for (const step of lesson.steps.slice(0, -2)) {
@@ -52,7 +51,7 @@ test.each([10, 120])('the answers are true for a student who stays %i s on each 
   for (const { complaints } of [lost, checked]) expect(complaints.join()).toContain('Voting');
 });
 
-describe('the challenge', LONG, () => {
+describe('the challenge', () => {
   const join = (host) => `${host}: docker swarm join --token {{worker-token}} 192.168.99.101:2377`;
   const service = (command) => `node1: docker service ${command}`;
   const scale = service('scale -d vote=6 worker=2');

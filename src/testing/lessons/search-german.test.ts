@@ -15,7 +15,7 @@ const ANSWERS = {
   Taskzustaende: 'Task-Zustand',
 };
 
-test('the German search has the answer among its first three results', { tags: ['long'] }, async () => {
+test('the German search has the answer among its first three results', async () => {
   const { Search } = await importSource('src/course/search/search.ts', (await translation('de')).plugin);
   const search = new Search(await passagesOfCourse('de'));
   for (const [question, title] of Object.entries(ANSWERS)) {

@@ -6,13 +6,12 @@ import { generate } from '../../tooling/generate/built-in-values.ts';
 import { playedLesson } from '../../tooling/generate/played-lesson.ts';
 import { valuesOf } from '../../worker/sharing/masked-work.ts';
 import { expectCurrent } from '../fixtures/expect-current.ts';
-import { longUnless } from '../fixtures/sample.ts';
 import { shippedScenes } from '../talks/shipped.ts';
 import { courseLessons } from './course-files.ts';
 
 const replacedIn = (work: Parameters<typeof valuesOf>[0]): string[] => valuesOf(work, undefined).listedIn(work);
 
-test('the built-in values are those of the content', { timeout: 240_000 }, async () => expectCurrent(await generate()));
+test('the built-in values are those of the content', async () => expectCurrent(await generate()));
 
 test('every scenario', () => {
   expect(scenarios.flatMap((start) => replacedIn({ start, inputs: [] }))).toEqual([]);
@@ -20,9 +19,6 @@ test('every scenario', () => {
 
 // A talk is made of scenes.
 for (const [index, lesson] of [...courseLessons(), ...shippedScenes()].entries())
-  test(`${lesson.id} (${index})`, {
-    ...longUnless(['secrets-and-configs', 'rotate-a-secret', 'reverse-proxy'].includes(lesson.id)),
-    timeout: 120_000,
-  }, async () => {
+  test(`${lesson.id} (${index})`, async () => {
     expect(replacedIn(await playedLesson(lesson))).toEqual([]);
   });

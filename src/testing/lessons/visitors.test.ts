@@ -11,7 +11,6 @@ import { playScene } from '../talks/play-scene.ts';
 import { shippedTalks } from '../talks/shipped.ts';
 import { courseLessons } from './course-files.ts';
 
-const LONG = { tags: ['long'], timeout: 120_000 };
 const lessonWithId = (wanted) => courseLessons().find(({ id }) => id === wanted);
 const complaints = ({ visitors }) => complaintsOf(visitors.applications);
 
@@ -35,7 +34,7 @@ const NOTICED = {
   },
 };
 
-test.each(Object.keys(NOTICED))('the visitors of %s notice what it says', LONG, async (id) => {
+test.each(Object.keys(NOTICED))('the visitors of %s notice what it says', async (id) => {
   const lesson = lessonWithId(id);
   const player = await LessonPlayer.begin(lesson);
   const noticed = {};
@@ -49,7 +48,7 @@ test.each(Object.keys(NOTICED))('the visitors of %s notice what it says', LONG, 
   expect(noticed).toEqual(NOTICED[id]);
 });
 
-test.each(Object.keys(NOTICED))('the challenges of %s begin as they would without visitors', LONG, async (id) => {
+test.each(Object.keys(NOTICED))('the challenges of %s begin as they would without visitors', async (id) => {
   const lesson = lessonWithId(id);
   const steps = lesson.steps.map((step) => (step.run?.[0].startsWith('visitors') ? { ...step, run: undefined } : step));
   const prepared = async (from) => {

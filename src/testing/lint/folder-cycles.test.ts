@@ -1,4 +1,3 @@
-// @module-tag medium
 import { expect, it } from 'vitest';
 import { folderCycles } from './folder-cycles.ts';
 

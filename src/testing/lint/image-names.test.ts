@@ -1,4 +1,3 @@
-// @module-tag medium
 import { expect, test } from 'vitest';
 import { namedImages } from './image-names.ts';
 

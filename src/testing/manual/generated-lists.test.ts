@@ -1,4 +1,3 @@
-// @module-tag medium
 import { test } from 'vitest';
 import { generate } from '../../tooling/generate/manual-lists.ts';
 import { expectCurrent } from '../fixtures/expect-current.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Checks the manual's links and anchors, as Markdown and as a site, and the names of the controls that it mentions. */
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { posix, sep } from 'node:path';

@@ -10,14 +10,10 @@ import { applyEdit, mutatedSources } from './mutant.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** These mutants are caught early in their first seed, so they are not long tests. */
-const QUICK = ['the vote is not persisted'];
-
 describe('mutants', () => {
   it('have unique names', () => {
     const names = mutants.map(({ name }) => name);
     expect(names).toEqual([...new Set(names)]);
-    expect(names).toEqual(expect.arrayContaining(QUICK));
   });
 
   for (const mutant of mutants)
@@ -25,17 +21,13 @@ describe('mutants', () => {
       expect(() => mutatedSources(mutant, root)).not.toThrow();
     });
 
-  /** Runs that the unmodified engine has passed. Many mutants share a seed. */
-  const passed = new Set<string>();
-
+  // `runner/seeds.test.ts` shows that the unmodified engine passes the mutants' seeds.
   for (const mutant of mutants)
-    it(`is caught: ${mutant.name}`, { tags: QUICK.includes(mutant.name) ? [] : ['long'] }, async () => {
+    it(`is caught: ${mutant.name}`, async () => {
       const result = await catchMutant(mutant, root);
       if (!result) expect.unreachable('the mutant survived every seed');
       expect(isExpected(mutant, result.violation), result.violation.message).toBe(true);
-      const run = JSON.stringify(result.options);
-      if (!passed.has(run)) expect(simulateBundled(result.options).violation).toBeNull();
-      passed.add(run);
+      if (result.options.seed !== mutant.seed) expect(simulateBundled(result.options).violation).toBeNull();
     });
 });
 
@@ -52,7 +44,7 @@ describe('an edit', () => {
 });
 
 describe('the bundled simulation', () => {
-  it('has the same event hash as the unbundled one', { tags: ['long'] }, () => {
+  it('has the same event hash as the unbundled one', () => {
     const options = optionsOfSeed(1, 'calm');
     expect(simulateBundled(options).hash).toBe(simulate(options).hash);
   });

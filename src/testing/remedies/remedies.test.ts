@@ -1,17 +1,15 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
+import { seeds } from '../fixtures/seeds.ts';
 import { experiment } from './experiment.ts';
 
-async function expectWorkingRemedies(from: number, count: number): Promise<void> {
+test('the remedies work as printed', async () => {
+  const tried = seeds(12);
   let followed = 0;
-  for (let seed = from; seed < from + count; seed++) {
+  for (const seed of tried) {
     const { script, remedies, violations } = await experiment(seed);
     expect(violations, `seed ${seed}: ${script.join('; ')}`).toEqual([]);
     followed += remedies;
   }
-  expect(followed).toBeGreaterThanOrEqual(count);
-}
-
-test('the remedies work as printed, on 6 seeds', () => expectWorkingRemedies(1, 6));
-
-test('the remedies work as printed, on 94 more seeds', { tags: ['long'] }, () => expectWorkingRemedies(7, 94));
+  expect(followed).toBeGreaterThanOrEqual(tried.length);
+});

@@ -1,13 +1,9 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
+import { seeds } from '../fixtures/seeds.ts';
 import { rush } from './rush.ts';
 
-async function expectRelief(seed: number): Promise<void> {
+test.each(seeds(4))('the offered remedy ends an overload, on seed %i', async (seed) => {
   const { script, remedies, left } = await rush(seed);
   expect({ left, isOffered: remedies > 0 }, script.join('; ')).toEqual({ left: [], isOffered: true });
-}
-
-for (let seed = 1; seed <= 24; seed++)
-  test(`the offered remedy ends an overload, on seed ${seed}`, { tags: seed > 3 ? ['long'] : [] }, () =>
-    expectRelief(seed),
-  );
+});

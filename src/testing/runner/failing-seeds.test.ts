@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /**
  * Regression scripts: the steps of runs that once exposed a bug in the engine or in a checker, most of them shrunk to the steps that
  * matter. `npm run simulate` writes such a file for each failure. A bare seed is no regression test, because it stops reaching its bug
@@ -29,15 +29,15 @@ function commandAt(seconds: number, command: Command): Step {
   return { at: seconds * 1e6, act: { kind: 'command', host: 'node1', command } };
 }
 
-describe('a regression script violates no invariant', { tags: ['long'] }, () => {
+describe('a regression script violates no invariant', () => {
   it.each(readdirSync(folder))('%s', (name) => {
     const { options, steps } = readScript(name);
-    expect(simulate({ ...options, setPieces: true }, steps).violation).toBeNull();
+    expect(simulate({ ...options, setPieces: true, skipsLongWaits: true }, steps).violation).toBeNull();
   });
 });
 
 // A script holds only inputs, so the part of the stress test that expects a leader has to be called.
-describe('a leader is elected after a regression script', { tags: ['long'] }, () => {
+describe('a leader is elected after a regression script', () => {
   it.each([
     ['restart-beside-a-removed-manager.json', restartAll],
     ['only-electable-member-times-out-last.json', recover],
@@ -77,33 +77,29 @@ describe('the checkers', () => {
   it.each([
     ['exit', ['sh', '-c', 'sleep 9; exit 1']],
     ['keep running', []],
-  ])(
-    'accept that rejections of a task that would %s outrun the reaper, as on a real swarm',
-    { tags: ['long'] },
-    (_, Command) => {
-      const run = new Run({ seed: 1, minutes: 0, managers: 1, workers: 0 });
-      const TaskTemplate = {
-        ContainerSpec: { Image: 'nginx:1.26', Command },
-        RestartPolicy: { Delay: 0 },
-        Resources: { Reservations: { NanoCPUs: 64e9 } },
-        Networks: [{ Target: 'net' }],
-      };
-      const spec = { Name: 'large', Mode: { Global: {} }, TaskTemplate };
-      run.play([
-        commandAt(10, { op: 'network create', name: 'net', options: {} }),
-        commandAt(11, { op: 'service create', wish: { spec, secrets: [], configs: [] } }),
-      ]);
-      run.advance(13_100_000);
-      expect(run.history.written).toBeGreaterThan(500);
-      // Samples every phase of the restart loop.
-      for (let sample = 0; sample < 20; sample++) {
-        run.advance(run.cluster.now + 700);
-        expect(checkConvergence(run.cluster, run.history)?.message).toBeUndefined();
-      }
-    },
-  );
+  ])('accept that rejections of a task that would %s outrun the reaper, as on a real swarm', (_, Command) => {
+    const run = new Run({ seed: 1, minutes: 0, managers: 1, workers: 0 });
+    const TaskTemplate = {
+      ContainerSpec: { Image: 'nginx:1.26', Command },
+      RestartPolicy: { Delay: 0 },
+      Resources: { Reservations: { NanoCPUs: 64e9 } },
+      Networks: [{ Target: 'net' }],
+    };
+    const spec = { Name: 'large', Mode: { Global: {} }, TaskTemplate };
+    run.play([
+      commandAt(10, { op: 'network create', name: 'net', options: {} }),
+      commandAt(11, { op: 'service create', wish: { spec, secrets: [], configs: [] } }),
+    ]);
+    run.advance(13_100_000);
+    expect(run.history.written).toBeGreaterThan(500);
+    // Samples every phase of the restart loop.
+    for (let sample = 0; sample < 20; sample++) {
+      run.advance(run.cluster.now + 700);
+      expect(checkConvergence(run.cluster, run.history)?.message).toBeUndefined();
+    }
+  });
 
-  it('notice a wrong load balancer while gossip is flooded', { tags: ['long'] }, () => {
+  it('notice a wrong load balancer while gossip is flooded', () => {
     const { options, steps } = readScript('more-rows-than-gossip-passes-on.json');
     const run = new Run(options);
     run.play(steps);

@@ -1,5 +1,5 @@
 /**
- * Runs a range of seeds for tests. Reports each failure with the command that reproduces it, and totals of what
+ * Runs seeds for tests. Reports each failure with the command that reproduces it, and totals of what
  * happened.
  */
 import { fileURLToPath } from 'node:url';
@@ -19,10 +19,9 @@ export interface Totals {
   answers: number;
 }
 
-/** Runs seeds `from..from+count-1` and reports those that failed. */
-export function runSeeds(from: number, count: number, profile?: FaultProfile): Totals {
+export function runSeeds(seeds: readonly number[], profile: FaultProfile): Totals {
   const totals: Totals = { failures: [], elections: 0, leaders: 0, overwrites: 0, faults: 0, commands: 0, answers: 0 };
-  for (let seed = from; seed < from + count; seed++) {
+  for (const seed of seeds) {
     const options = optionsOfSeed(seed, profile);
     const result = simulate(options);
     for (const key of ['elections', 'leaders', 'overwrites', 'faults', 'commands', 'answers'] as const)

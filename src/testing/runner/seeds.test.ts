@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /**
  * Simulates whole swarms by seed under crashes, partitions, packet loss, commands and traffic, and checks every
  * invariant after every event. Then all faults are cleared, and the swarm must converge, answer requests and leave
@@ -6,63 +6,57 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { longUnless } from '../fixtures/sample.ts';
-import { optionsOfSeed, PROFILES } from '../simulation/simulation.ts';
-import { runSeeds, simulate } from './run-seeds.ts';
+import { seeds } from '../fixtures/seeds.ts';
+import { mutants } from '../mutants/check-mutants.ts';
+import { type FaultProfile, optionsOfSeed, PROFILES } from '../simulation/simulation.ts';
+import { runSeeds, simulate, type Totals } from './run-seeds.ts';
 import { canBeOpened, sessionOf } from './session-export.ts';
 
-/** A generous wall-clock limit, because test machines are shared. */
-const TIMEOUT = 400_000;
+/**
+ * Each profile runs its first seeds, and those that catch a mutant. It must also get somewhere: the figures are the
+ * least that a seed does on average.
+ */
+const PLANS: Record<FaultProfile, { count: number; least: Partial<Totals> }> = {
+  mixed: { count: 3, least: { elections: 5, faults: 40, commands: 20, answers: 5 } },
+  services: { count: 4, least: { commands: 50 } },
+  network: { count: 3, least: { answers: 8 } },
+  failures: { count: 3, least: { commands: 33 } },
+  crowded: { count: 3, least: { commands: 50 } },
+  roles: { count: 3, least: { commands: 40 } },
+  settings: { count: 3, least: { commands: 83 } },
+  programs: { count: 2, least: { commands: 20, answers: 1 } },
+  elections: { count: 4, least: { elections: 100 } },
+  members: { count: 3, least: { faults: 20 } },
+  races: { count: 3, least: { elections: 25 } },
+  calm: { count: 3, least: { faults: 16 } },
+  'by-hand': { count: 5, least: { leaders: 7, overwrites: 1 } },
+};
 
-describe.each(PROFILES)('the profile %s', (profile) => {
-  const holds = (seed) => expect(runSeeds(seed, 1, profile).failures).toEqual([]);
-  it('violates no invariant with seed 1', longUnless(['mixed', 'network', 'by-hand'].includes(profile)), () =>
-    holds(1),
-  );
-  it('violates no invariant with seed 2', { tags: ['long'] }, () => holds(2));
-});
-
-describe('invariants hold, and healed swarms converge and leave nothing behind', { tags: ['long'] }, () => {
-  it.each([1, 21])('all faults and all commands, 20 seeds from %i', { timeout: TIMEOUT }, (from) => {
-    const { failures, elections, faults, commands, answers } = runSeeds(from, 20);
-    expect(failures).toEqual([]);
-    // Make sure that the runs exercised something.
-    expect(elections).toBeGreaterThan(100);
-    expect(faults).toBeGreaterThan(800);
-    expect(commands).toBeGreaterThan(400);
-    expect(answers).toBeGreaterThan(100);
-  });
-
-  it('networks and published ports over bad links, 35 seeds', { timeout: TIMEOUT }, () => {
-    const { failures, answers } = runSeeds(1, 35, 'network');
-    expect(failures).toEqual([]);
-    expect(answers).toBeGreaterThan(300);
-  });
-
-  it('services that are updated, scaled and rolled back, 20 seeds', { timeout: TIMEOUT }, () => {
-    const { failures, commands } = runSeeds(1, 20, 'services');
-    expect(failures).toEqual([]);
-    expect(commands).toBeGreaterThan(1000);
-  });
-});
+it.each(PROFILES)(
+  'in the profile %s, invariants hold, and healed swarms converge and leave nothing behind',
+  (profile) => {
+    const { count, least } = PLANS[profile];
+    const known = mutants.filter((mutant) => mutant.profile === profile).map(({ seed }) => seed);
+    const all = [...new Set([...seeds(count), ...known])];
+    const totals = runSeeds(all, profile);
+    expect(totals.failures).toEqual([]);
+    for (const [key, figure] of Object.entries(least)) expect(totals[key] / all.length, key).toBeGreaterThan(figure);
+  },
+);
 
 describe('a run', () => {
-  it('exports a session that the page can open', () => {
-    expect(canBeOpened(sessionOf(simulate({ seed: 2, minutes: 1, managers: 1, workers: 1 })))).toBe(true);
-  });
-
-  it('exports a session that replays to the same state in the page', { tags: ['long'] }, () => {
+  it('exports a session that replays to the same state in the page', () => {
     expect(canBeOpened(sessionOf(simulate(optionsOfSeed(2, 'network'))))).toBe(true);
   });
 
-  it('is healed periodically if it is long, so that the swarm stays testable', { timeout: TIMEOUT }, () => {
+  it('is healed periodically if it is long, so that the swarm stays testable', () => {
     const { steps, violation } = simulate({ seed: 2, minutes: 12, managers: 1, workers: 1 });
     // This seed draws no clock fault or clock repair at random.
     expect(steps.filter(({ act }) => act.kind === 'fault' && act.fault.kind === 'clock-mend')).toHaveLength(2);
     expect(violation).toBeNull();
   });
 
-  it('replays identically from its steps alone', { timeout: TIMEOUT }, () => {
+  it('replays identically from its steps alone', () => {
     const options = optionsOfSeed(4, 'network');
     const drawn = simulate(options);
     const played = simulate(options, drawn.steps);

@@ -1,4 +1,3 @@
-// @module-tag medium
 import { describe, expect, it } from 'vitest';
 import type { SimulationResult, simulate } from '../simulation/simulation.ts';
 import type { Step } from '../simulation/step.ts';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { connect } from './page-calls.ts';

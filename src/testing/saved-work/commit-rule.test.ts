@@ -1,4 +1,3 @@
-// @module-tag medium
 /** The experiment without Raft's commit rule is recorded like any other input, and the cluster can be played on. */
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
@@ -96,7 +95,7 @@ test.each([
   expect((await snapshotOf(call)).unsafeCommits).toMatchObject(LOST);
 });
 
-test('work on the Figure 8 that sent both entries in one message still counts', { tags: ['long'] }, async () => {
+test('work on the Figure 8 that sent both entries in one message still counts', async () => {
   const { layout, recordings } = JSON.parse(sample('saved-results/figure-8.json'));
   const lesson = lessonOf('figure-8');
   expect(isSameLayout(layout, layoutOf(lesson))).toBe(true);

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** One sample of each release, for `npm test`. `saved-formats.test.ts` opens them all. */
 import { expect, test } from 'vitest';
 import { openSample } from './open-sample.ts';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Saved work that depends on a host's files. */
 import { expect, test } from 'vitest';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';

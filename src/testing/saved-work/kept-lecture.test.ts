@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** A session with notes, and the lesson that was kept from it. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Saved work of an imported stack, with everything that the import has put on its hosts. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

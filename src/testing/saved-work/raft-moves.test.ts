@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Sessions in which the user plays Raft by hand can be undone, saved and opened. */
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -59,7 +59,7 @@ test('each move can be undone, back to the hold itself', async () => {
   expect((await snapshotOf(call)).raftHold).toBeNull();
 });
 
-test('the branches of 50 undone moves come back from a link, a file and the autosave', { tags: ['long'] }, async () => {
+test('the branches of 50 undone moves come back from a link, a file and the autosave', async () => {
   vi.stubGlobal('navigator', {});
   onTestFinished(() => void vi.unstubAllGlobals());
   const disk = new Disk();

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Lesson files of both formats keep opening whole. The samples are never written again. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -20,6 +20,11 @@ function replayer() {
   return async (challenge, recording) => (await call({ call: 'replay-challenge', challenge, recording })).replay;
 }
 
+/** A replay of the final project runs many failure tests, and most of the tests below ask for the same one. */
+const projectReplays = new Map();
+const replayProject = (challenge, recording) =>
+  projectReplays.getOrInsertComputed(JSON.stringify([challenge, recording]), () => replayer()(challenge, recording));
+
 test.each([
   ['this engine', together()],
   ['an engine with other timing', everyday],
@@ -49,11 +54,10 @@ test.each([
   ['only names', '---\nswarmscopeAssignment: 1\nassignment: project\ntitle: Project\nlessons: [final-project]\n---\n'],
 ])(
   'a final project that only release a6967708 passes keeps its score if the assignment %s the lesson',
-  { timeout: 120_000 },
   async (_how, file) => {
     const course = (id) => courseFiles('en').get(id);
     const scheme = markingSchemeOf(readAssignment(file, course), course);
-    const [{ grade, remarks }] = rosterOf([await gradeFile(scheme, 'result', OLD_PROJECT, replayer())]).rows;
+    const [{ grade, remarks }] = rosterOf([await gradeFile(scheme, 'result', OLD_PROJECT, replayProject)]).rows;
     expect(grade.percent).toBe(100);
     expect(remarks).toContainEqual({ level: 'note', text: expect.stringContaining('taken from the file') });
   },
@@ -68,19 +72,19 @@ test.each([
   ],
   ['the file does not say that it passed', project, OLD_PROJECT.replaceAll(/"solved": ?true/g, '"hints": 0')],
   ['it misses another goal', project.replace('running: { min: 2 }', 'running: { min: 9 }'), OLD_PROJECT],
-])('that project fails if %s', { tags: ['long'], timeout: 240_000 }, async (_why, file, result) => {
+])('that project fails if %s', async (_why, file, result) => {
   const { grade } = await gradeFile(
     markingSchemeOf(readAssignment(file, noCourse), noCourse),
     'result',
     result,
-    replayer(),
+    replayProject,
   );
   expect(grade.items[0].challenges).toMatchObject([{ state: 'unmet', points: 0 }]);
 });
 
-test('that project fails, with a note, if the assignment states no format', { timeout: 240_000 }, async () => {
+test('that project fails, with a note, if the assignment states no format', async () => {
   const scheme = markingSchemeOf(readAssignment(project.replace('swarmscopeAssignment: 1\n', ''), noCourse), noCourse);
-  const [{ grade, remarks }] = rosterOf([await gradeFile(scheme, 'result', OLD_PROJECT, replayer())]).rows;
+  const [{ grade, remarks }] = rosterOf([await gradeFile(scheme, 'result', OLD_PROJECT, replayProject)]).rows;
   expect(grade.items[0].challenges).toMatchObject([{ state: 'unmet', points: 0 }]);
   expect(remarks).toContainEqual({ level: 'note', text: expect.stringContaining("Only today's failure test") });
 });
@@ -92,7 +96,7 @@ test.each([
     'raft',
     'votes-and-timers, log-replication, up-to-date-log, log-repair, figure-8, pre-vote',
   ],
-])('a result of release a6967708 %s keeps its score', { timeout: 120_000 }, async (_what, name, lessons) => {
+])('a result of release a6967708 %s keeps its score', async (_what, name, lessons) => {
   const course = (id) => courseFiles('en').get(id);
   const file = `---\nassignment: ${name}\ntitle: Homework\nlessons: [${lessons}]\n---\n`;
   const scheme = markingSchemeOf(readAssignment(file, course), course);

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Saved work with a chosen stack name, and with clients that take a route through a proxy. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -179,7 +179,7 @@ test('an unknown fault is refused with the names of those that exist', async () 
   );
 });
 
-test('a question that is slightly too costly gets all its runs', { tags: ['long'] }, async () => {
+test('a question that is slightly too costly gets all its runs', async () => {
   const answer = await ask(BROKEN, 'before', 'docker service update --update-parallelism 6 web');
   expect([answer.runs, caveatsOf(answer)]).toEqual([50, []]);
   expect(verdictOf(answer).headline).toBe('Worse: web would stay without any task. As it was: 5 of 6.');

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Saved work with a question to What if, or with both sides of a comparison. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -18,6 +18,8 @@ export interface SimulationOptions {
   ignoreSteps?: boolean;
   /** Ends with the fixed probes regardless of the seed. */
   setPieces?: boolean;
+  /** Leaves out the last probes, which wait for hours until certificates are renewed or expire. */
+  skipsLongWaits?: boolean;
   /** Replaces parts of the scenario that the run starts from. */
   scenario?: Partial<Start>;
   /** Shared memory for a watchdog thread: the virtual time and the number of the current event. */

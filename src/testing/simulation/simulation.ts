@@ -245,7 +245,8 @@ export class Run implements RunContext {
     this.profile = options.profile ?? 'mixed';
     this.progress = options.progress;
     this.hasWrongClocks = this.profile === 'mixed' && options.seed % 4 === 0;
-    this.waitsForRenewal = this.profile === 'settings' && options.managers + options.workers === 2;
+    this.waitsForRenewal =
+      this.profile === 'settings' && options.managers + options.workers === 2 && !options.skipsLongWaits;
     this.waitsForADay = this.waitsForRenewal && options.seed % 4 === 3;
     this.testsRecovery = (this.profile === 'roles' || this.profile === 'failures') && options.seed % 2 === 0;
     this.changesMembers = this.profile === 'roles' && !this.testsRecovery;

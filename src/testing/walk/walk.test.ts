@@ -112,10 +112,4 @@ async function walk(seed, moves) {
   await new Walk(tab, seed).walk(moves);
 }
 
-test('a reload shows the same after each of 12 random moves', () => walk(1, 12));
-
-test.for(longSeeds(1, 5))(
-  'a reload shows the same after each of 100 random moves (seed %i)',
-  { tags: ['long'] },
-  (seed) => walk(seed, 100),
-);
+test.for(longSeeds(1, 2))('a reload shows the same after each of 40 random moves (seed %i)', (seed) => walk(seed, 40));

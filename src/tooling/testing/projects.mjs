@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { parseArgs } from 'node:util';
 import { root } from '../ensure.mjs';
-import { fileTagsOf, mayPass } from './tiers.mjs';
 
 /** A file that does this would disturb those after it, so it gets a process of its own. */
 const CHANGES_MODULES = /\bvi\.(mock|doMock|resetModules)\(/;
@@ -23,14 +22,11 @@ const tests = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8'
 
 const isolated = tests.filter(needsOwnProcess).map(({ file }) => file);
 
-/** Vitest does not hand `--exclude` to its projects. The shard `units` relies on it. */
-const { exclude: excluded = [], tagsFilter: filters = [] } = parseArgs({
-  options: { exclude: { type: 'string', multiple: true }, tagsFilter: { type: 'string', multiple: true } },
-  strict: false,
-}).values;
+const { tagsFilter } = parseArgs({ options: { tagsFilter: { type: 'string' } }, strict: false }).values;
 
-const inOtherTiers = tests
-  .filter(({ source }) => !filters.every((filter) => mayPass(fileTagsOf(source), String(filter))))
+/** Vitest itself would import each file to find that the filter leaves none of its tests. */
+const filteredOut = tests
+  .filter(({ source }) => tagsFilter === (/^\/\/ @module-tag slow$/m.test(source) ? '!slow' : 'slow'))
   .map(({ file }) => file);
 
 /** @type {import('vitest/config').TestProjectConfiguration[]} */
@@ -40,5 +36,5 @@ export const projects = [
   { name: 'servers', include: [SERVERS], exclude: isolated, isolate: false },
 ].map(({ exclude = [], ...test }) => ({
   extends: true,
-  test: { ...test, exclude: [...exclude, ...excluded.map(String), ...inOtherTiers] },
+  test: { ...test, exclude: [...exclude, ...filteredOut] },
 }));

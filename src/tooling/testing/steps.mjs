@@ -7,7 +7,7 @@ import { root } from '../ensure.mjs';
 
 /**
  * @typedef {{ passed: number, failed: string[], skipped: string[] }} Tally `skipped` has the reasons.
- * @typedef {{ env?: Record<string, string>, isVerbose?: boolean }} Options A verbose step prints as it goes.
+ * @typedef {{ env?: Record<string, string> }} Options
  */
 
 const REPORTS = join(root, 'node_modules/.cache/swarmscope-reports');
@@ -21,18 +21,18 @@ const PROGRESS_MS = 60_000;
  * @param {() => Tally} [summarize]
  * @returns {Promise<Tally>}
  */
-export async function step(title, [script = '', ...args], { env = {}, isVerbose = false } = {}, summarize = undefined) {
+export async function step(title, [script = '', ...args], { env = {} } = {}, summarize = undefined) {
   const started = Date.now();
   const seconds = () => `${Math.round((Date.now() - started) / 1000)} s`;
   const progress = setInterval(() => console.log(`...     ${title}, ${seconds()} so far`), PROGRESS_MS);
   const child = spawn(process.execPath, [join(root, script), ...args], {
     cwd: root,
-    stdio: isVerbose ? 'inherit' : ['ignore', 'pipe', 'pipe'],
+    stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...process.env, ...env },
   });
   /** @type {Buffer[]} */
   const output = [];
-  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk) => output.push(chunk));
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => output.push(chunk));
   const [status] = await once(child, 'close');
   clearInterval(progress);
 
@@ -72,7 +72,7 @@ const tallyOfVitest = ({ numPassedTests, testResults }) => ({
 /** @type {(title: string, args: string[], options?: Options) => Promise<Tally>} */
 export function unitTests(title, args, options = {}) {
   const { path, read } = reportOf(title, tallyOfVitest);
-  const reporters = [`--reporter=${options.isVerbose ? 'default' : 'minimal'}`, '--reporter=json'];
+  const reporters = ['--reporter=minimal', '--reporter=json'];
   const command = ['node_modules/vitest/vitest.mjs', 'run', ...reporters, `--outputFile.json=${path}`, ...args];
   return step(title, command, options, read);
 }
@@ -103,7 +103,7 @@ export function browserTests(title, args, options) {
   const command = [
     'node_modules/@playwright/test/cli.js',
     'test',
-    `--reporter=${options.isVerbose ? 'list' : 'dot'},json`,
+    '--reporter=dot,json',
     // Playwright empties its output folder, which would delete the evidence of an earlier step's failure.
     `--output=test-results/${title.replaceAll(' ', '-')}`,
     ...args,

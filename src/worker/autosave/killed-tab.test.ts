@@ -4,10 +4,10 @@
  * acknowledged must survive. `e2e/autosave.spec.ts` does the same to real tabs, a few times.
  */
 import { expect, test } from 'vitest';
-import { testEvery } from '../../testing/fixtures/sample.ts';
 import { Disk, random, start, Tab } from '../../testing/fixtures/worker/fake-tab.ts';
 
-testEvery(2, [15, 50])('nothing that was acknowledged is lost in %i kills', async (kills) => {
+test('nothing that was acknowledged is lost in 30 kills', async () => {
+  const kills = 30;
   const disk = new Disk();
   let tab = new Tab(disk);
   await tab.call({ call: 'load', start });

@@ -24,7 +24,7 @@ describe('slow motion', () => {
     expect(Math.min(...shown('decision'), ...shown('assignment'))).toBeGreaterThan(1400);
   });
 
-  test('does not go on through a crash loop', { tags: ['long'] }, async () => {
+  test('does not go on through a crash loop', async () => {
     const viewer = await Viewer.of();
     await viewer.run('docker service create -d --name crash --replicas 3 alpine false');
     await viewer.call({ call: 'advance', seconds: 120 });

@@ -2,7 +2,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster } from '../../engine/cluster.ts';
 import { currentOf } from '../../protocol/story.ts';
-import { testEvery } from '../../testing/fixtures/sample.ts';
 import { cluster, Viewer } from '../../testing/fixtures/worker/viewer.ts';
 
 const leaderPhases = [
@@ -52,14 +51,14 @@ describe('the leader is killed', () => {
     ['a paused daemon', (viewer) => viewer.fault({ kind: 'daemon-pause', machine: 'node1' })],
     ['a disconnect', (viewer) => viewer.fault({ kind: 'cable-cut', machine: 'node1' })],
     ['a partition', (viewer) => viewer.fault({ kind: 'partition', machines: ['node1'] })],
-  ])('by %s', { tags: ['long'] }, async (_name, act) => {
+  ])('by %s', async (_name, act) => {
     const viewer = await Viewer.of();
     await act(viewer);
     await viewer.recap();
     expect(viewer.phases).toEqual(leaderPhases);
   });
 
-  test('with the timers of the Raft paper, every caption can still be read', { tags: ['long'] }, async () => {
+  test('with the timers of the Raft paper, every caption can still be read', async () => {
     const viewer = await Viewer.of(cluster(3, 2, { profile: 'paper' }));
     await viewer.kill('node1');
     await viewer.recap();
@@ -67,14 +66,14 @@ describe('the leader is killed', () => {
     expect(viewer.unreadable).toEqual([]);
   });
 
-  test('a leader without tasks has no rescheduling step', { tags: ['long'] }, async () => {
+  test('a leader without tasks has no rescheduling step', async () => {
     const viewer = await Viewer.of(cluster(3, 0, { services: [] }));
     await viewer.kill('node1');
     expect(await viewer.recap()).toMatchObject({ outcome: { moved: [], problem: null }, requests: null });
     expect(viewer.story?.steps).toEqual(['leader-fails', 'timers', 'election', 'down']);
   });
 
-  test('a split vote is explained, and the recap counts the rounds', { tags: ['long'] }, async () => {
+  test('a split vote is explained, and the recap counts the rounds', async () => {
     const viewer = await Viewer.of();
     // On a clogged link, the first candidate gets no answer.
     await viewer.fault({ kind: 'link-clog', from: 'node2', to: 'node3' });
@@ -86,9 +85,7 @@ describe('the leader is killed', () => {
     expect(outcome).toMatchObject({ election: { leader: viewer.snapshot.quorum?.leader } });
   });
 
-  test('a second failure is a story of its own, and each is timed from its own beginning', {
-    tags: ['long'],
-  }, async () => {
+  test('a second failure is a story of its own, and each is timed from its own beginning', async () => {
     const viewer = await Viewer.of();
     await viewer.kill('node1');
     const first = viewer.story!;
@@ -104,7 +101,7 @@ describe('the leader is killed', () => {
     expect(viewer.snapshot.services[0]?.running).toBe(6);
   });
 
-  test('advancing by hand gives the same recap as playing', { tags: ['long'] }, async () => {
+  test('advancing by hand gives the same recap as playing', async () => {
     const [played, advanced] = [await Viewer.of(), await Viewer.of()];
     await played.kill('node1');
     await advanced.kill('node1');
@@ -119,7 +116,7 @@ describe('the leader is killed', () => {
 });
 
 describe('another node is killed', () => {
-  testEvery(2, [
+  test.each([
     ['node4', 'worker'],
     ['node2', 'manager'],
   ])('%s misses its heartbeats, and there is no election', async (node, role) => {
@@ -131,7 +128,7 @@ describe('another node is killed', () => {
     expect(viewer.unreadable).toEqual([]);
   });
 
-  test('global tasks are not replaced, and a pinned task cannot be', { tags: ['long'] }, async () => {
+  test('global tasks are not replaced, and a pinned task cannot be', async () => {
     const viewer = await Viewer.of(
       cluster(1, 2, { services: [{ name: 'agent', image: 'nginx:1.26', mode: 'global' }] }),
     );
@@ -177,7 +174,7 @@ describe('the quorum is lost', () => {
     expect(viewer.snapshot.services[0]?.running).toBe(6);
   });
 
-  test('with a single manager', { tags: ['long'] }, async () => {
+  test('with a single manager', async () => {
     const viewer = await Viewer.of(cluster(1, 2));
     await viewer.kill('node1');
     expect((await viewer.recap()).outcome).toEqual({
@@ -210,7 +207,7 @@ test.each([
   expect(viewer.story?.steps).toEqual(['returns', 'rejoins', 'no-rebalance']);
 });
 
-test('a restarted daemon reads as a recovery, in which its tasks are replaced', { tags: ['long'] }, async () => {
+test('a restarted daemon reads as a recovery, in which its tasks are replaced', async () => {
   const viewer = await Viewer.of();
   await viewer.fault({ kind: 'daemon-restart', machine: 'node4' });
   expect((await viewer.recap()).outcome).toMatchObject({
@@ -248,7 +245,7 @@ describe('a container is killed', () => {
 });
 
 describe('a service', () => {
-  testEvery(3, [
+  test.each([
     ['docker service scale -d web=8', { name: 'web', from: 6, to: 8 }, 2],
     ['docker service create -d --name api --replicas 3 nginx:1.26', { name: 'api', from: null, to: 3 }, 3],
     ['docker service create -d --name agent --mode global nginx:1.26', { name: 'agent', from: null, to: null }, 5],
@@ -316,7 +313,7 @@ describe('a service', () => {
   });
 });
 
-testEvery(3, [
+test.each([
   ['--image nginx:1.27', 'completed', ['update-started', 'updating', 'monitoring', 'recap']],
   ['--image nginx:nope', 'paused', ['update-started', 'updating', 'recap']],
   [
@@ -332,7 +329,7 @@ testEvery(3, [
   expect(viewer.phases).toEqual(phases);
 });
 
-test('an update tells whether it kept the image, whatever ran before', { tags: ['long'] }, async () => {
+test('an update tells whether it kept the image, whatever ran before', async () => {
   const viewer = await Viewer.of();
   await viewer.run('docker service update -d --image nginx:1.27 web');
   expect((await viewer.recap()).outcome).toMatchObject({ keepsImage: false });
@@ -362,7 +359,7 @@ test('rebalancing is not mentioned in a swarm without tasks', async () => {
 });
 
 describe('time', () => {
-  test('a replay shows the same story at the same pace, without a branch', { tags: ['long'] }, async () => {
+  test('a replay shows the same story at the same pace, without a branch', async () => {
     const viewer = await Viewer.of();
     await viewer.kill('node1');
     const recap = await viewer.recap();
@@ -552,7 +549,7 @@ describe('a large cluster, whose checkpoints freeze the picture,', () => {
     expect(checkpoint).toHaveBeenCalled();
   });
 
-  test('is copied during a story that lasts for minutes', { tags: ['long'] }, async () => {
+  test('is copied during a story that lasts for minutes', async () => {
     const { viewer, checkpoint } = await openLarge();
     await viewer.run('docker service update -d --force --update-delay 50s web');
     await viewer.phase('updating');

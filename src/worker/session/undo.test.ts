@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Undo and Redo, and the positions that saved work returns to. */
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
@@ -177,35 +178,30 @@ describe('saved work', () => {
   });
 
   const seeds = [1, 2, 3, 4, 5, 6];
-  test.for(seeds)(
-    'any mix of actions, branches, Undo and Redo reopens exactly (seed %i)',
-    { tags: ['long'] },
-    async (seed) => {
-      const rng = new Random(seedStream(seed, 'undo'));
-      const disk = new Disk();
-      let tab = await begin(disk);
-      const moves = [
-        () =>
-          tab.call({ call: 'fault', fault: { kind: rng.chance(0.5) ? 'power-off' : 'power-on', machine: 'node3' } }),
-        () => run(tab, `docker service scale -d web=${rng.int(4)}`),
-        () => tab.call({ call: 'advance', seconds: rng.int(8) }),
-        () => undo(tab),
-        () => undo(tab),
-        () => redo(tab),
-        async () => tab.call({ call: 'look', target: { at: Math.round((await momentOf(tab)).at * rng.float()) } }),
-        async () => tab.call({ call: 'branch', id: 1 + rng.int(await branchesOf(tab)) }),
-      ];
-      for (let count = 1; count <= 60; count++) {
-        await moves[rng.int(moves.length)]();
-        if (count % 6 > 0) continue;
-        await rest(tab);
-        const [moment, { link }] = [await momentOf(tab), await share(tab)];
-        expect(await momentOf(await reopen(new Disk(), { link }))).toEqual(moment);
-        const { id } = tab;
-        tab.kill();
-        tab = await reopen(disk, { kept: [id] });
-        expect(await momentOf(tab)).toEqual(moment);
-      }
-    },
-  );
+  test.for(seeds)('any mix of actions, branches, Undo and Redo reopens exactly (seed %i)', async (seed) => {
+    const rng = new Random(seedStream(seed, 'undo'));
+    const disk = new Disk();
+    let tab = await begin(disk);
+    const moves = [
+      () => tab.call({ call: 'fault', fault: { kind: rng.chance(0.5) ? 'power-off' : 'power-on', machine: 'node3' } }),
+      () => run(tab, `docker service scale -d web=${rng.int(4)}`),
+      () => tab.call({ call: 'advance', seconds: rng.int(8) }),
+      () => undo(tab),
+      () => undo(tab),
+      () => redo(tab),
+      async () => tab.call({ call: 'look', target: { at: Math.round((await momentOf(tab)).at * rng.float()) } }),
+      async () => tab.call({ call: 'branch', id: 1 + rng.int(await branchesOf(tab)) }),
+    ];
+    for (let count = 1; count <= 60; count++) {
+      await moves[rng.int(moves.length)]();
+      if (count % 6 > 0) continue;
+      await rest(tab);
+      const [moment, { link }] = [await momentOf(tab), await share(tab)];
+      expect(await momentOf(await reopen(new Disk(), { link }))).toEqual(moment);
+      const { id } = tab;
+      tab.kill();
+      tab = await reopen(disk, { kept: [id] });
+      expect(await momentOf(tab)).toEqual(moment);
+    }
+  });
 });

@@ -4,7 +4,6 @@ import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { withoutNotes } from '../../sandbox/saved/without-notes.ts';
 import { jqCode } from '../../shell/tools/lazy-tools.ts';
-import { testEvery } from '../../testing/fixtures/sample.ts';
 import { cluster, Viewer } from '../../testing/fixtures/worker/viewer.ts';
 
 // The viewer's clock does not wait for code to load.
@@ -78,7 +77,7 @@ describe.each([
   ['while paused', paused],
   ['in the past', rewound],
 ])('%s', (_, begin) => {
-  testEvery(4, READS)('%s answers, and changes nothing', async (line, output) => {
+  test.each(READS)('%s answers, and changes nothing', async (line, output) => {
     const viewer = await begin();
     const before = await history(viewer);
     expect(await answer(viewer, line)).toMatch(output);
@@ -157,7 +156,7 @@ test('a manager that cannot reach the leader times out', async () => {
   expect(await answer(viewer, 'docker node ls')).toContain('context deadline exceeded');
 });
 
-test('an endless loop ends up waiting', { tags: ['long'] }, async () => {
+test('an endless loop ends up waiting', async () => {
   const viewer = await paused();
   enter(viewer, 'while :; do :; done');
   await viewer.until(() => viewer.waits.node2 === 'paused');

@@ -123,7 +123,7 @@ testSentences([
     name: 'a new port reaches tasks that a slow update has not replaced',
     moves: [docker('service update -d --publish-add 81:80 --update-delay 5m web'), 'wait 40'],
     says: /port 81 fail\. The call reached a task that was started before that port was published\./,
-    never: /no program listens/,
+    never: /no program was listening/,
   },
   {
     name: 'a node without tasks fails beside a service without tasks',

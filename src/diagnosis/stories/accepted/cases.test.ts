@@ -1,4 +1,3 @@
-// @module-tag medium
 import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 const DEPLOY = [docker('stack deploy -d -c s.yml shop'), 'wait 30'];

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { docker, ROLLED_BACK_TYPO, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 testSentences([

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 testSentences([

@@ -1,4 +1,3 @@
-// @module-tag medium
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { CaptionReader } from '../../../testing/fixtures/ui/caption-reader.ts';

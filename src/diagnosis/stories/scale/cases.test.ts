@@ -1,4 +1,3 @@
-// @module-tag medium
 import { expect } from 'vitest';
 import { DATABASE, docker, LONG_JOB, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { build } from '../../../engine/kernel/blueprint.ts';
 import { StateHistory } from '../../../engine/kernel/state-history.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests how jq meets the simulated host. `src/testing/conformance/shell` compares its answers with a native jq's. */
 import { describe, expect, test } from 'vitest';
 import { ShellFixture } from '../../../testing/fixtures/shell/shell-fixture.ts';
@@ -50,7 +51,7 @@ describe('jq', () => {
     expect((await fixture.run('jq -n 2')).out).toBe('2\n');
   });
 
-  test('says when it computes no further', { tags: ['long'] }, async () => {
+  test('says when it computes no further', async () => {
     const { status, err } = await run(`timeout 60 jq -n 'def f: f; f'`);
     expect([status, err]).toEqual([124, expect.stringContaining('so long a computation is not simulated')]);
   });

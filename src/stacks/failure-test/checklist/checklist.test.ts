@@ -3,15 +3,13 @@ import { expect, test } from 'vitest';
 import { goalOf } from '../../../protocol/checklist.ts';
 import { BUILD_NOTES, CheckedStack, DEPLOY_NOTES } from '../../../testing/fixtures/checked-stack.ts';
 
-const SLOW = { timeout: 600_000 };
-const LONG = { ...SLOW, tags: ['long'] };
 const ALL_KEPT = ['kept', 'kept', 'kept', 'kept', 'kept'];
 const statesOf = ({ verdicts }) => verdicts.map(({ state }) => state);
 const starter = () => CheckedStack.open('my-app', {}, BUILD_NOTES, DEPLOY_NOTES);
 const typed = (text) =>
   CheckedStack.open('3+2', { 'shop/s.yml': text }, 'cd shop', 'docker stack deploy -c s.yml shop');
 
-test('the starter breaks three promises, and its remedies lead to all five', SLOW, async () => {
+test('the starter breaks three promises, and its remedies lead to all five', async () => {
   const stack = await starter();
   const first = await stack.check();
   expect(statesOf(first)).toEqual(['kept', 'kept', 'broken', 'broken', 'broken']);
@@ -39,7 +37,7 @@ test('the starter breaks three promises, and its remedies lead to all five', SLO
   );
 });
 
-test('a pinned database keeps its data, but does not survive its node until it moves to NFS', LONG, async () => {
+test('a pinned database keeps its data, but does not survive its node until it moves to NFS', async () => {
   const stack = await starter();
   await stack.apply((await stack.remedies(await stack.check())).remedies[1]);
   await stack.run('curl -s -d text=tea localhost:8080');
@@ -77,7 +75,7 @@ const count = () => db.query('CREATE TABLE IF NOT EXISTS v (n INT)').then(() => 
 };
 
 // The swarm has no file server, and its registry keeps the images in its task.
-test.each(Object.keys(OWN))('an own application with %s reaches all five', LONG, async (name) => {
+test.each(Object.keys(OWN))('an own application with %s reaches all five', async (name) => {
   const { base, client, code, db } = OWN[name];
   const files = {
     'own/Dockerfile': `FROM ${base}\nWORKDIR /app\nRUN npm install express ${client}\nCOPY app.js .\nCMD ["node", "app.js"]\n`,
@@ -94,14 +92,14 @@ test.each(Object.keys(OWN))('an own application with %s reaches all five', LONG,
   if (name === 'Redis') expect(await stack.run('cat stack.yml')).toContain('--save 1 1');
 });
 
-test('a stack file alone reaches all that it allows', SLOW, async () => {
+test('a stack file alone reaches all that it allows', async () => {
   const stack = await typed('services:\n  web:\n    image: nginx:1.27\n    ports: ["80:80"]\n');
   expect(statesOf(await stack.check())).toEqual(['kept', 'kept', 'untested', 'broken', 'broken']);
   expect(statesOf((await stack.follow()).checklist)).toEqual(['kept', 'kept', 'untested', 'kept', 'kept']);
   expect(await stack.run('cat s.yml')).toContain('curl -fso');
 });
 
-test('a rollback must also catch a version that crashes, and a stand-in is named', SLOW, async () => {
+test('a rollback must also catch a version that crashes, and a stand-in is named', async () => {
   const stack = await typed(`services:
   web:
     image: acme/web:1
@@ -133,7 +131,7 @@ const ownProgram = (code, more = '') => {
   return CheckedStack.open('my-app', files, BUILD_NOTES, DEPLOY_NOTES);
 };
 
-test('a file that the program writes into its container is lost data', SLOW, async () => {
+test('a file that the program writes into its container is lost data', async () => {
   const stack = await ownProgram("\nconst visit = () => require('fs').appendFileSync('visitors.txt', 'one');");
   expect((await stack.check()).verdicts[2].breach).toMatchObject({
     lead: 'Every new task of web starts without /app/visitors.txt.',
@@ -141,7 +139,7 @@ test('a file that the program writes into its container is lost data', SLOW, asy
   });
 });
 
-test('a version that was rolled back is explained by its exception, or by its health check', SLOW, async () => {
+test('a version that was rolled back is explained by its exception, or by its health check', async () => {
   const stack = await ownProgram('const visit = () => 1;');
   await stack.swarm.time.advance(30);
   await stack.run(`cp app.js good && sed -i '1a titel;' app.js && ${BUILD_NOTES} && ${DEPLOY_NOTES}`);
@@ -160,7 +158,7 @@ test('a version that was rolled back is explained by its exception, or by its he
   });
 });
 
-test("a client's unhandled error is named with its line", LONG, async () => {
+test("a client's unhandled error is named with its line", async () => {
   const code =
     "const db = require('redis').createClient({ url: 'redis://db' });\ndb.connect();\nconst visit = () => 1;";
   const stack = await ownProgram(code, '  db:\n    image: redis:7\n');
@@ -179,7 +177,7 @@ test('nothing else is promised while the stack does not answer', async () => {
   expect(statesOf(await stack.check())).toEqual(['broken', 'untested', 'untested', 'untested', 'untested']);
 });
 
-test('the report names the line and tries a fix for a file that was typed', SLOW, async () => {
+test('the report names the line and tries a fix for a file that was typed', async () => {
   const stack = await typed('services:\n  db:\n    image: redis:7\n    volumes: ["data:/data"]\nvolumes:\n  data:\n');
   expect((await stack.swarm.failureTest()).problems).toMatchObject([
     { cases: [{ place: { file: 'shop/s.yml', line: 4 } }], fix: { changes: [{ file: 'shop/s.yml' }] } },

@@ -4,8 +4,6 @@ import { notesFiles } from '../../../content/examples/notes.ts';
 import { goalOf } from '../../../protocol/checklist.ts';
 import { BUILD_NOTES, CheckedStack, DEPLOY_NOTES } from '../../../testing/fixtures/checked-stack.ts';
 
-const SLOW = { timeout: 900_000 };
-const LONG = { ...SLOW, tags: ['long'] };
 const statesOf = ({ verdicts }) => verdicts.map(({ state }) => state);
 const notes = (files) => CheckedStack.open('my-app', files, BUILD_NOTES, DEPLOY_NOTES);
 const changed = (file, from, to) => ({ [file]: notesFiles[file].replace(from, to) });
@@ -27,7 +25,7 @@ app.post('/add', async (req, res) => {
 app.listen(3000);
 `;
 
-test('a program that creates its table at its start reaches all five, but not on leftover data', LONG, async () => {
+test('a program that creates its table at its start reaches all five, but not on leftover data', async () => {
   const stack = await notes({ 'notes/app.js': GUESTBOOK });
   await stack.swarm.time.advance(60);
   const [shared] = (await stack.remedies(await stack.check())).remedies;
@@ -47,7 +45,7 @@ test('a program that creates its table at its start reaches all five, but not on
   });
 });
 
-test('requests that fail after a known loss of data do not count against a health check', LONG, async () => {
+test('requests that fail after a known loss of data do not count against a health check', async () => {
   const stack = await notes({ 'notes/app.js': GUESTBOOK });
   await stack.swarm.time.advance(60);
   await stack.check();
@@ -55,7 +53,7 @@ test('requests that fail after a known loss of data do not count against a healt
   expect(found.remedies).toMatchObject([{ label: 'Add a health check' }]);
 });
 
-test('a form that fails breaks the first promise, at its route', SLOW, async () => {
+test('a form that fails breaks the first promise, at its route', async () => {
   const stack = await notes(changed('notes/app.js', 'VALUES ($1)', 'VALUES (?)'));
   const checklist = await stack.check();
   expect(checklist.verdicts[0].breach).toMatchObject({
@@ -66,7 +64,7 @@ test('a form that fails breaks the first promise, at its route', SLOW, async () 
   expect(await stack.remedies(checklist)).toEqual({ remedies: [], whyNone: '' });
 });
 
-test('an error that a route throws is marked at its line of the code', SLOW, async () => {
+test('an error that a route throws is marked at its line of the code', async () => {
   const stack = await notes(changed('notes/app.js', 'const TITLE', 'const TITEL'));
   expect((await stack.check()).verdicts[0].breach).toMatchObject({
     cause: expect.stringContaining('TITLE is not defined'),
@@ -74,12 +72,12 @@ test('an error that a route throws is marked at its line of the code', SLOW, asy
   });
 });
 
-test('a client that falls back to localhost is told what that is', SLOW, async () => {
+test('a client that falls back to localhost is told what that is', async () => {
   const stack = await notes(changed('notes/stack.yml', 'DB_HOST:', 'DB_HOTS:'));
   expect((await stack.check()).verdicts[0].breach.cause).toMatch(/localhost is that container itself.*ECONNREFUSED/);
 });
 
-test('a refused login is named at its variable', SLOW, async () => {
+test('a refused login is named at its variable', async () => {
   const stack = await notes(changed('notes/stack.yml', 'DB_PASSWORD: example', 'DB_PASSWORD: other'));
   expect((await stack.check()).verdicts[0].breach).toMatchObject({
     cause: expect.stringMatching(/refuses the login.*DB_PASSWORD/),
@@ -91,13 +89,13 @@ const ghost = (port, more = '') => `services:\n  blog:\n    image: ghost:5\n    
 const DEPLOY = 'docker stack deploy -c s.yml shop';
 const typed = (text) => CheckedStack.open('1+2', { 'shop/s.yml': text }, 'cd shop', DEPLOY);
 
-test('a stand-in that listens on another port does not answer', SLOW, async () => {
+test('a stand-in that listens on another port does not answer', async () => {
   const checklist = await (await typed(ghost(80))).check();
   expect(statesOf(checklist)).toEqual(['broken', 'untested', 'untested', 'untested', 'untested']);
   expect(goalOf(checklist).breach).toMatchObject({ cause: expect.stringContaining('2368'), place: { line: 4 } });
 });
 
-test('a stand-in gets an example of a health check that works, and is named for real hosts', SLOW, async () => {
+test('a stand-in gets an example of a health check that works, and is named for real hosts', async () => {
   const stack = await typed(ghost(2368));
   await stack.swarm.time.advance(60);
   const { verdicts } = await stack.check();
@@ -111,12 +109,12 @@ test('a stand-in gets an example of a health check that works, and is named for 
   expect([state, breach]).toEqual(['kept', undefined]);
 });
 
-test('a health check without its tool is told one that the image has', SLOW, async () => {
+test('a health check without its tool is told one that the image has', async () => {
   const stack = await typed(ghost(2368, '    healthcheck: { test: curl -f localhost:2368, interval: 2s }\n'));
   expect(goalOf(await stack.check()).breach.advice).toContain('This image has node');
 });
 
-test('a volume of an unknown image is not said to hold its data', SLOW, async () => {
+test('a volume of an unknown image is not said to hold its data', async () => {
   const stack = await typed(`services:
   web:
     image: acme/web:1
@@ -130,7 +128,7 @@ volumes:
   expect((await stack.check()).verdicts[2].note).toMatch(/^Every new task of web finds its volume\. Whether/);
 });
 
-test('a database that starts only on its old volume is not ready for real hosts', LONG, async () => {
+test('a database that starts only on its old volume is not ready for real hosts', async () => {
   const text = `services:
   web:
     image: nginx:1.27

@@ -1,4 +1,3 @@
-// @module-tag medium
 import { expect, test } from 'vitest';
 import { reaches } from '../measurement.ts';
 import { type Target, TimeBudget } from './time-limits.ts';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Plays sequences of Engine API requests, and checks each response as a client of `serve` would receive it. */
 
 import { readFileSync } from 'node:fs';

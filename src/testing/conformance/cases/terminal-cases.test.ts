@@ -2,13 +2,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { longUnless } from '../../fixtures/sample.ts';
 import { playCase } from './terminal-case.ts';
 
 const folder = join(import.meta.dirname, '../../testdata/cases');
-const SLOW = ['secret-from-random-device', 'microservices', 'walkthrough-microservices'];
 
 describe.each(readdirSync(folder))('%s', (file) => {
   for (const testCase of JSON.parse(readFileSync(join(folder, file), 'utf8')))
-    it(testCase.id, longUnless(!SLOW.includes(testCase.id)), async () => expect(await playCase(testCase)).toBeNull());
+    it(testCase.id, async () => expect(await playCase(testCase)).toBeNull());
 });

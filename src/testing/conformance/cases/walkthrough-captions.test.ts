@@ -1,8 +1,7 @@
 // @module-tag slow
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import { createSwarm } from '../../../node/library/index.ts';
-import { testEvery } from '../../fixtures/sample.ts';
 import { captionOf } from '../../fixtures/ui/caption-reader.ts';
 import walkthroughs from '../../testdata/cases/walkthroughs.json';
 import { playStep } from './terminal-case.ts';
@@ -10,7 +9,7 @@ import { playStep } from './terminal-case.ts';
 const CHANGES =
   /docker (swarm (init|join|leave)|\w+ (create|update|scale|rm|deploy|promote|demote)|kill)( |$)|docker-machine (kill|start)|^\$\(.*join-token/;
 
-testEvery(5, walkthroughs)('no change of the swarm in $id leaves the idle caption', async ({ start, steps }) => {
+test.each(walkthroughs)('no change of the swarm in $id leaves the idle caption', async ({ start, steps }) => {
   const swarm = await createSwarm({ start });
   const idle = [];
   let count = 0;

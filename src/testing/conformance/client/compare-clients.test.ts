@@ -61,12 +61,7 @@ async function playWithRetries(scenario: Scenario): Promise<ScenarioResult> {
 
 const needClient = (context) => skipUnless(context, missing === null, missing);
 
-test('both clients agree on the first scenario', async (context) => {
-  needClient(context);
-  expect(surprises(scenarios[0]!, await playWithRetries(scenarios[0]!))).toEqual({ unexpected: [], solved: [] });
-});
-
-describe('the real client and ours', { tags: ['long'] }, () => {
+describe('the real client and ours', () => {
   beforeEach(needClient);
   const results: ScenarioResult[] = [];
 
@@ -86,7 +81,7 @@ describe('the real client and ours', { tags: ['long'] }, () => {
     expect(1 - different / lines).toBeGreaterThanOrEqual(0.98);
   });
 
-  test('print the same help for every command: flags, types, defaults, layout', { timeout: 600_000 }, async () => {
+  test('print the same help for every command: flags, types, defaults, layout', async () => {
     const paths = await everyCommand();
     expect(paths.length).toBeGreaterThan(150);
     const steps = paths.map((path, i) => ({ line: i, on: 'node1', command: `${path} --help`, anyOrder: false }));

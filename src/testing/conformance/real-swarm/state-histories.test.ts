@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { Task } from '../../../docker/engine-api.ts';
 import { compareHistories, type History, HistoryRecorder, type Observation } from './state-histories.ts';

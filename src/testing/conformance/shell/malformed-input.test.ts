@@ -6,7 +6,7 @@ import { quoteForReading } from '../../../lib/text/quoting.ts';
 import { hostileCommands, torture } from './hostile-commands.ts';
 
 describe('no command hangs the simulation', () => {
-  test.each(hostileCommands)('%s', { timeout: 30_000, tags: ['long'] }, async (_name, source) => {
+  test.each(hostileCommands)('%s', async (_name, source) => {
     const { ended } = await torture(source);
     expect(ended).toBe(true);
   });

@@ -1,6 +1,6 @@
-// @module-tag medium
 /** Timelines of the routing mesh that were recorded on Docker 28.5.2. experiment.ts gives the method. */
 import { describe, expect, test } from 'vitest';
+import { seeds } from '../../fixtures/seeds.ts';
 import { type Experiment, runExperiment, type Step } from './experiment.ts';
 import {
   dropsBackend,
@@ -18,7 +18,6 @@ import {
 
 interface Recording extends Experiment {
   name: string;
-  isQuick?: true;
   /** Each figure with its values in the real runs. */
   real: [Figure, ...number[]][];
 }
@@ -49,7 +48,6 @@ const ONE_ON_WORKER = '--replicas 1 --constraint node.role==worker';
 const RECORDINGS: Recording[] = [
   {
     name: 'a worker loses power and returns',
-    isQuick: true,
     steps: { 0: loseWorker, 30: fault('power-on', 'node4') },
     duration: 40,
     real: [
@@ -109,7 +107,6 @@ const RECORDINGS: Recording[] = [
   },
   {
     name: 'a stop-first update of tasks that listen after 2 s',
-    isQuick: true,
     flags: SLOW,
     steps: { 0: update },
     duration: 24,
@@ -180,7 +177,6 @@ const RECORDINGS: Recording[] = [
   },
   {
     name: 'port 7946 is closed',
-    isQuick: true,
     steps: { 0: run('node4', drop('udp', 7946), drop('tcp', 7946)) },
     duration: 70,
     real: [
@@ -221,7 +217,6 @@ const RECORDINGS: Recording[] = [
   },
   {
     name: 'a worker loses power 30 s after two managers',
-    isQuick: true,
     steps: { [-30]: loseQuorum, 0: loseWorker },
     duration: 30,
     real: [
@@ -279,8 +274,8 @@ const RECORDINGS: Recording[] = [
 ];
 
 describe.each(RECORDINGS)('$name', (recording) => {
-  for (const seed of [1, 2, 3])
-    test(`seed ${seed}`, { tags: recording.isQuick && seed === 1 ? [] : ['long'] }, async () => {
+  for (const seed of seeds(1))
+    test(`seed ${seed}`, async () => {
       const timeline = await runExperiment(recording, seed);
       expect(requests('answered').of(timeline)).toBeGreaterThan(0);
       for (const [{ name, of, tolerance }, ...values] of recording.real) {

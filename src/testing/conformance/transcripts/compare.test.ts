@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import type { Transcript, TranscriptStep } from '../../../protocol/transcript.ts';
 import { compareStep, compareTranscripts, describeComparison, normaliseLine } from './compare.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests commands that follow one another without a pause. */
 import { expect, test } from 'vitest';
 import type { Micros } from '../../../protocol/events.ts';

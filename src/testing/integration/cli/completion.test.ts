@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests Tab completion on a populated swarm. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Runs the example in docs/images.md, and checks what the snapshot says about simulated images. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag medium
 import { expect, test } from 'vitest';
 import type { Fault } from '../../../protocol/faults.ts';
 import { faultCommand } from '../../../ui/actions/fault-command.ts';

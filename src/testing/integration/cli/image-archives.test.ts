@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests container and image archives in shell files and pipes: cp, export, commit, save, load, import and search. */
 import { beforeAll, expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /**
  * Tests the output and exit status after Ctrl-C on a docker command, as observed on a real swarm with client 28.2.2.
  */

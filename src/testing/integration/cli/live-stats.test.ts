@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests which rows a running `docker stats` shows while containers come and go. */
 import { expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /**
  * Tests machines that are created during a simulation: they start blank, join like any worker, and work with clones and
  * replays.

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests that the commands that read a Compose file report an `x-swarmscope` block that has no effect. */
 import { expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Describes a user's own page for the snapshot. */
 import { expect, it } from 'vitest';
 import { createSwarm } from '../../../node/library/index.ts';

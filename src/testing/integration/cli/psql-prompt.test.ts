@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests `psql` in a container when it reads statements from an open standard input. */
 import { beforeEach, expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** A registry in the cluster serves what is in its storage, and only while it runs. */
 import { expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 // These commands must not succeed in silence where Docker answers otherwise.
 import { expect, it } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

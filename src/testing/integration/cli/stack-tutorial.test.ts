@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Runs Docker's tutorial "Deploy a stack to a swarm" and the app of its "Docker Compose Quickstart" verbatim. */
 import { expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';

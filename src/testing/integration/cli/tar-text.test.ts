@@ -1,4 +1,3 @@
-// @module-tag medium
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { archiveOfText, tarText } from '../../../lib/tar-text.ts';

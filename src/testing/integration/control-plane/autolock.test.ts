@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests autolock: turning it on, restarting and unlocking a manager, and rotating the key while a manager is down. */
 import { expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests how secrets, configs and volumes appear in containers, and which machines hold them. */
 import { describe, expect, test } from 'vitest';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests commands that run inside a task's container: their environment, and the daemon's events for them. */
 import { expect, test } from 'vitest';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';

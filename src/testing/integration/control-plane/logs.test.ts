@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests service and task logs, which the leader's log broker collects from the nodes. */
 import { describe, expect, test } from 'vitest';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests the visible effects of machine, disk, clock and link faults. */
 import { describe, expect, test, vi } from 'vitest';
 import { restoreCluster } from '../../../images/clusters.ts';

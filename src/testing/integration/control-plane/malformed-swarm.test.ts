@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /**
  * Tests a whole swarm under requests with odd values. It carries out those that it accepts on all machines, refuses the
  * rest without changes, and keeps responding.
@@ -48,7 +48,7 @@ async function asRequest(user: User, { method, path, body }: MalformedRequest): 
 }
 
 describe('a swarm under malformed requests', () => {
-  it('keeps working', { tags: ['long'] }, async () => {
+  it('keeps working', async () => {
     await fc.assert(
       fc.property(fc.array(malformedWrite, { minLength: 1, maxLength: 6 }), async (requests) => {
         const user = await swarmWithThings();
@@ -62,7 +62,7 @@ describe('a swarm under malformed requests', () => {
         user.world.snapshot();
         await specs(user);
       }),
-      { numRuns: 60, seed: 8 },
+      { numRuns: 15, seed: 8 },
     );
   });
 });

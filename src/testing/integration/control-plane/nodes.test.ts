@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests node administration: warnings, roles, removal and rejoining. */
 import { expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

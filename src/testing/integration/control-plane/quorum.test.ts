@@ -1,4 +1,3 @@
-// @module-tag medium
 /**
  * Tests Raft as an operator sees it: quorum loss and its errors, forcing a new cluster, snapshots, and a long-absent
  * manager.

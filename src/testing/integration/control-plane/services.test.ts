@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests services from the command line: update outcomes, tasks that cannot run, stopping, health checks and jobs. */
 import { describe, expect, it } from 'vitest';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';

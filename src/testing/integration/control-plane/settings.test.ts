@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests the settings that `swarm init`, `join` and `update` accept and refuse. */
 import { describe, expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** "Continue in the simulator": the copy of a watched swarm keeps its outage, and says how it differs. */
 
 import { describe, expect, it } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag medium
 import { beforeAll, describe, expect, it } from 'vitest';
 import { mixedScenario } from '../../../content/scenarios/scenarios.ts';
 import type { Service } from '../../../docker/engine-api.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** The compiler checks that every emitted kind is declared and has a sentence. This checks the converse: that every kind is emitted. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Imports a swarm from its own inspect output, and expects the same hosts, services, networks and constraints. */
 
 import { describe, expect, it } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** The commands generated from `docker ... inspect` output recreate a swarm with the same specs. */
 import { expect, test } from 'vitest';
 import { requestCommand } from '../../../stacks/recreate/request-command.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** A prebuilt mixed cluster, used through the commands that a user would type. */
 import { beforeAll, expect, test } from 'vitest';
 import { mixedScenario } from '../../../content/scenarios/scenarios.ts';

@@ -1,5 +1,5 @@
 // @module-tag slow
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, test } from 'vitest';
 import { mixedScenario, scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { seconds } from '../../../engine/kernel/time.ts';
@@ -7,7 +7,6 @@ import type { Machine } from '../../../engine/machine.ts';
 import { createCluster, restoreCluster } from '../../../images/clusters.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Start, StartService } from '../../../protocol/start.ts';
-import { testEvery } from '../../fixtures/sample.ts';
 import { simulate } from '../../simulation/simulation.ts';
 
 const WEB: StartService = { name: 'web', image: 'nginx:1.26', replicas: 24 };
@@ -142,7 +141,7 @@ describe('a prebuilt scenario', () => {
     expect(cluster.machines.filter(({ network }) => network.ingress === null)).toEqual([]);
   });
 
-  testEvery(3, [
+  test.each([
     [1, 'mixed'],
     [2, 'services'],
     [3, 'network'],

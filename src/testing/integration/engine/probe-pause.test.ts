@@ -1,4 +1,3 @@
-// @module-tag medium
 import { describe, expect, it } from 'vitest';
 import { scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
 import type { Cluster } from '../../../engine/cluster.ts';

@@ -7,8 +7,8 @@ import { PERIOD } from '../../../engine/runtime/cpu.ts';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import { BACKLOG } from '../../../protocol/task-load.ts';
 import { swarmOf } from '../../fixtures/cli-user.ts';
+import { seeds } from '../../fixtures/seeds.ts';
 
-const SEEDS = Array.from({ length: Number(process.env.CPU_SEEDS ?? 8) }, (_, i) => i + 1);
 const ROUNDING = 0.01;
 
 const usage = (world) =>
@@ -37,7 +37,7 @@ function auditPeriod(world) {
   return total;
 }
 
-it.each(SEEDS)('seed %i', async (seed) => {
+it.each(seeds(4))('seed %i', async (seed) => {
   const rng = new Random(seedStream(seed, 'cpu'));
   const pick = (list) => list[rng.int(list.length)];
   const user = swarmOf(1, 2, 0, seed);

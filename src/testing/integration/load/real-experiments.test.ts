@@ -1,4 +1,3 @@
-// @module-tag medium
 // Repeats six experiments of a real swarm. conformance/README.md has their method.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests the connection log and request traces on the voting app. */
 
 import { describe, expect, test } from 'vitest';

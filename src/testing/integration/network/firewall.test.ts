@@ -1,4 +1,3 @@
-// @module-tag medium
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { findingTextOf } from '../../../diagnosis/findings/finding-words.ts';

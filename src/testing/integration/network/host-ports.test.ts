@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Probing a host's swarm ports from outside shows which of them its processes have open. */
 import { expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 import { beforeAll, describe, expect, test } from 'vitest';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** A request to a dead node fails 10 s after it was sent. Nothing may blame what happens meanwhile. */
 import { expect, test } from 'vitest';
 import { defaultScenario, scenarioNamed } from '../../../content/scenarios/scenarios.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests networks with applications running on them, including under faults. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Hop } from '../../../protocol/network-view.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 // Servers of typical coursework stacks, called as a student would call them.
 import { expect, it } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 /** Tests a node whose own bridge has the name of an overlay. */
 import { expect, test } from 'vitest';
 import { swarmOf } from '../../fixtures/cli-user.ts';

@@ -24,7 +24,7 @@ test('the real client accepts the stack file', (context) => {
   expect(printed).toContain('image: 127.0.0.1:5000/notes:v1');
 });
 
-test('the program keeps notes, and ends on SIGTERM', { tags: 'long', timeout: 600_000 }, async (context) => {
+test('the program keeps notes, and ends on SIGTERM', async (context) => {
   skipUnless(context, canRunDatabases(), 'PostgreSQL is not installed');
   const { variables, stop } = await startDatabases();
   context.onTestFinished(stop);

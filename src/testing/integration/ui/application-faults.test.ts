@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** The Application view keeps its graph without a manager, and shows a partition and a task that runs twice. */
 import { describe, expect, test } from 'vitest';
 import { placeTiles } from '../../../ui/views/application/box-tiles.ts';

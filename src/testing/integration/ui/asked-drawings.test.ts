@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** The drawings that a lesson asks for follow the engine's state, and are absent otherwise. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

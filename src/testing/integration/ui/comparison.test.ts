@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Tests the described differences between two snapshots. */
 
 import { describe, expect, it } from 'vitest';

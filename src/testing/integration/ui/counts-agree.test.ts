@@ -1,6 +1,6 @@
 // @module-tag slow
 /** Breaks two or three things at once, and compares every count that the page would show in each second that follows. */
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { parseMove } from '../../../course/format/move.ts';
 import { assess } from '../../../diagnosis/assessment/assess.ts';
@@ -13,7 +13,7 @@ import { serviceStatusIn } from '../../../ui/state/service-status.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import { raftOf } from '../../../ui/views/overview/model/raft-model.ts';
 import { clientStatus } from '../../../ui/views/overview/sidebar/client-status.ts';
-import { testEvery } from '../../fixtures/sample.ts';
+import { seeds } from '../../fixtures/seeds.ts';
 import { CaptionReader, READER } from '../../fixtures/ui/caption-reader.ts';
 import { planOf } from '../../fixtures/ui/overlapping-faults.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
@@ -87,9 +87,7 @@ function clientsAreAnswered(snapshot: Snapshot, clients: ReturnType<typeof clien
     : [];
 }
 
-const SEEDS = Array.from({ length: 60 }, (_, index) => [index + 1]);
-
-testEvery(7, SEEDS)('seed %i: every count on the page agrees with every other', async (seed) => {
+test.each(seeds(6))('seed %i: every count on the page agrees with every other', async (seed) => {
   const { scenario, gaps, next } = planOf(seed);
   const reader = await CaptionReader.of(scenarioNamed(scenario));
   const { player } = reader;

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Runs the checker's claims on findings that the seeded simulations rarely or never reach. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** The commands that the forms offer do on the engine what the forms say. */
 import { expect, test } from 'vitest';
 import { attachCommand, attachmentsOf, pathErrors } from '../../../ui/features/forms/attachments.ts';

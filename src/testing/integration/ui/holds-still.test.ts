@@ -5,7 +5,6 @@ import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { deepEqual } from '../../../lib/deep-equal.ts';
 import { suggestCommands } from '../../../ui/features/terminal/suggestions.ts';
 import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
-import { testEvery } from '../../fixtures/sample.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 import { Viewer } from '../../fixtures/worker/viewer.ts';
 
@@ -50,17 +49,18 @@ function expectStill(snapshots, moves = 0) {
   expect([...offers]).toHaveLength(1);
 }
 
-testEvery(
-  7,
-  ['voting-app', 'blog', 'microservices', 'drupal'].flatMap((name) =>
-    scenarioNamed(name).hosts.map((host) => [name, host.name]),
-  ),
-)('%s holds still after %s is killed', async (name, host) => {
+test.each([
+  ['voting-app', 'node1'],
+  ['voting-app', 'node3'],
+  ['blog', 'node2'],
+  ['microservices', 'node1'],
+  ['drupal', 'node2'],
+])('%s holds still after %s is killed', async (name, host) => {
   const viewer = await Viewer.of(scenarioNamed(name));
   expectStill(await record(viewer, () => viewer.kill(host)));
 });
 
-testEvery(8, [
+test.each([
   ['voting-app', '--force vote'],
   ['voting-app', '--force db'],
   ['voting-app', '--image redis:7 redis'],
@@ -80,14 +80,12 @@ test("the shop holds still during the manual's update", async () => {
   expectStill(await record(viewer, () => viewer.run(`docker service update -d ${SHOP_UPDATE}`)));
 });
 
-test('the voting app holds still during a drain', {
-  tags: ['long'],
-}, async () => {
+test('the voting app holds still during a drain', async () => {
   const viewer = await Viewer.of(scenarioNamed('voting-app'));
   expectStill(await record(viewer, () => viewer.run('docker node update --availability drain node3')));
 });
 
-test('the voting app holds still during a partition', { tags: ['long'] }, async () => {
+test('the voting app holds still during a partition', async () => {
   const viewer = await Viewer.of(scenarioNamed('voting-app'));
   expectStill(await record(viewer, () => viewer.fault({ kind: 'partition', machines: ['node3', 'node5'] })), 1);
 });

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Checks the inspector's tables for a scheduling decision, an election and a rolling update against real runs. */
 
 import { describe, expect, test } from 'vitest';

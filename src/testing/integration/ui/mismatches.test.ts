@@ -50,7 +50,11 @@ testSentences(
       blog('WORDPRESS_DB_HOST=db, WORDPRESS_DB_USER=bob'),
       /^.*HTTP 500\. The user name from WORDPRESS_DB_USER in lab_site does not match MARIADB_USER/,
     ],
-    ['a database is called by its image', blog('WORDPRESS_DB_HOST=mariadb'), /^.*only the name of an image.* db\./],
+    [
+      'a database is called by its image',
+      blog('WORDPRESS_DB_HOST=mariadb'),
+      /^.*only the name of an image, so write db in WORDPRESS_DB_HOST/,
+    ],
     [
       "a server has a secret's path for its password",
       [

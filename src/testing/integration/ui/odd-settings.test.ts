@@ -4,7 +4,7 @@
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { parseMove } from '../../../course/format/move.ts';
 import { Random, seedStream } from '../../../engine/kernel/random.ts';
-import { testEvery } from '../../fixtures/sample.ts';
+import { seeds } from '../../fixtures/seeds.ts';
 import { CaptionReader, captionOf } from '../../fixtures/ui/caption-reader.ts';
 import { NarrationChecker } from '../../invariants/narration/narration-checker.ts';
 
@@ -32,9 +32,7 @@ const MOVES = [
   '!power-off node1',
 ];
 
-const SEEDS = Array.from({ length: 24 }, (_, index) => [index + 1]);
-
-testEvery(8, SEEDS)('seed %i: what is said about waits and decisions is true', async (seed: number) => {
+test.each(seeds(4))('seed %i: what is said about waits and decisions is true', async (seed: number) => {
   const rng = new Random(seedStream(seed, 'odd settings'));
   const options = rng.shuffle([...OPTIONS]).slice(0, 3);
   const moves = [

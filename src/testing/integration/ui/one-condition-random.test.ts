@@ -15,6 +15,7 @@ import { managersOf } from '../../../ui/views/raft/managers.ts';
 import { type SchedulerScene, sceneOf } from '../../../ui/views/scheduler/scene.ts';
 import { conditionNote } from '../../../ui/views/shared/node-condition.ts';
 import type { TaskLook } from '../../../ui/views/shared/task-condition.ts';
+import { seeds } from '../../fixtures/seeds.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { networkOf } from '../../fixtures/ui/network.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
@@ -106,7 +107,6 @@ const VIEWS: Record<string, View> = {
 
 const HOST_CONDITIONS = (['disconnected', 'cut-off'] as const).map((condition) => conditionNote(condition).text);
 
-const SEEDS = Array.from({ length: 24 }, (_, index) => index + 1);
 const STARTS = ['1+2', '3+0', '3+2', '3+6'];
 const MOVES_PER_SEED = 5;
 const SERVICES = [
@@ -177,7 +177,7 @@ function expectSameNodes(snapshot: Snapshot, story: string): void {
   }
 }
 
-test.each(SEEDS)('seed %i', async (seed) => {
+test.each(seeds(8))('seed %i', async (seed) => {
   const random = streamAt(seed, 'conditions', 0);
   const pick = <Item>(items: readonly Item[]): Item => items[random.int(items.length)]!;
   const played = [pick(STARTS)];

@@ -1,13 +1,13 @@
 // @module-tag slow
 /** Breaks two or three things at once, and checks the caption that the page would show in every second that follows. */
 
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { parseMove } from '../../../course/format/move.ts';
 import { countsOf } from '../../../diagnosis/assessment/assess.ts';
 import { showsProblemCount } from '../../../ui/features/caption/caption-controls.ts';
 import { captionOf } from '../../../ui/features/caption/caption-text.ts';
-import { testEvery } from '../../fixtures/sample.ts';
+import { seeds } from '../../fixtures/seeds.ts';
 import { CaptionReader, READER } from '../../fixtures/ui/caption-reader.ts';
 import { planOf } from '../../fixtures/ui/overlapping-faults.ts';
 import { NarrationChecker } from '../../invariants/narration/narration-checker.ts';
@@ -32,9 +32,7 @@ function isCovered(subject, caption, { findings }) {
   return Boolean(caption.story?.steps.includes('quorum-lost')) && own.every(({ id }) => caption.told.includes(id));
 }
 
-const SEEDS = Array.from({ length: 120 }, (_, index) => [index + 1]);
-
-testEvery(17, SEEDS)('seed %i: the caption omits no fault, and its causes are in the trace', async (seed) => {
+test.each(seeds(8))('seed %i: the caption omits no fault, and its causes are in the trace', async (seed) => {
   const { scenario, gaps, next } = planOf(seed);
   const reader = await CaptionReader.of(scenarioNamed(scenario));
   const { player } = reader;

@@ -11,7 +11,6 @@ import { markFrame } from '../../../ui/views/overview/marks/mark-frame.ts';
 import { overviewModel } from '../../../ui/views/overview/model/model.ts';
 import { wallsOf } from '../../../ui/views/parts/columns/areas.ts';
 import { serviceStylesOf } from '../../../ui/views/parts/columns/service-styles.ts';
-import { testEvery } from '../../fixtures/sample.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
 import { layoutOf, modelOf } from '../../fixtures/ui/overview.ts';
 import { cluster, Viewer } from '../../fixtures/worker/viewer.ts';
@@ -26,7 +25,7 @@ const SIZES = [
 ];
 const kill = (machine) => ({ kind: 'power-off', machine });
 
-testEvery(3, [
+test.each([
   ['five managers lose the leader', cluster(5, 2), kill('node1')],
   ['twelve nodes lose the leader', cluster(3, 9), kill('node1')],
   ['the voting app loses its database', scenarioNamed('voting-app'), kill('node3')],

@@ -9,10 +9,10 @@ import { replicasMismatchText, serviceStatusIn } from '../../../ui/state/service
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
 import { cutsOf } from '../../../ui/views/shared/tools/cuts.ts';
+import { seeds } from '../../fixtures/seeds.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 
-const SEEDS = Array.from({ length: 8 }, (_, index) => index + 1);
 /** Long enough for an election and for a node to be marked Down. */
 const SETTLE_SECONDS = 70;
 
@@ -35,7 +35,7 @@ const MOVES = [
   'M: docker service update -d --force web',
 ];
 
-test.each(SEEDS)('seed %i', async (seed) => {
+test.each(seeds(4))('seed %i', async (seed) => {
   const random = streamAt(seed, 'moves', 0);
   const reader = await CaptionReader.of(scenarioNamed('first-swarm'));
   const { player } = reader;

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Labels and captions use a term only once a lesson or a scene has introduced it. */
 import { afterEach, expect, test } from 'vitest';
 import { exitText } from '../../../diagnosis/words/findings/task-words.ts';

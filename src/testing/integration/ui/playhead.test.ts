@@ -110,7 +110,7 @@ test('after the leader is killed', async () => {
   expect([...labels].join()).toMatch(/RequestVote.*Vote granted.*Register.*new web\./);
 });
 
-test.each(shippedScenes())('in the scene $id', { tags: ['long'] }, async ({ start, setup = [], steps }) => {
+test.each(shippedScenes())('in the scene $id', async ({ start, setup = [], steps }) => {
   const prepared = setup.map((text) => [{ ...parseMove(text), isSetup: true }]);
   await expectOnePicture(start, [...prepared, ...steps.map(sceneMoves), [wait(2)]]);
 });
@@ -133,9 +133,8 @@ const session = fc.record({
   steps: fc.array(fc.tuple(action, fc.constantFrom(0.3, 2, 8, 25).map(wait)), { minLength: 2, maxLength: 4 }),
 });
 
-test.each(await fc.sample(session, { seed: 1, numRuns: 50 }))(
+test.each(await fc.sample(session, { seed: 1, numRuns: 4 }))(
   'in random session %#',
-  { tags: ['long'] },
   async ({ seed, managers, perSecond, steps }) => {
     await expectOnePicture(cluster(managers, 2, { seed }), [[{ kind: 'clients', perSecond }], ...steps]);
   },

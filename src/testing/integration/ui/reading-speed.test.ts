@@ -1,9 +1,8 @@
 // @module-tag slow
 /** While time plays, a story's caption is its first sentence, and that stays for long enough to be read. */
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { describePhase } from '../../../diagnosis/stories/story-words.ts';
-import { testEvery } from '../../fixtures/sample.ts';
 import { Viewer } from '../../fixtures/worker/viewer.ts';
 
 const MAX_WORDS_PER_MINUTE = 200;
@@ -18,7 +17,7 @@ const STORIES: Record<string, string> = {
   quorum: 'docker-machine kill node2 node3',
 };
 
-testEvery(7, Object.entries(STORIES))('each caption of the %s story can be read', async (_, command) => {
+test.each(Object.entries(STORIES))('each caption of the %s story can be read', async (_, command) => {
   const viewer = await Viewer.of(scenarioNamed('first-swarm')!);
   const captions: { text: string; ms: number }[] = [];
   viewer.onFrame = () => {

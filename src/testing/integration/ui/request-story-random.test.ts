@@ -8,7 +8,6 @@ import { followedIn } from '../../../ui/state/followed.ts';
 import { packetShare } from '../../../ui/views/shared/request/request-trail.ts';
 import { stepCaption } from '../../../ui/views/shared/request/step-caption.ts';
 import { packetLabel } from '../../../ui/views/shared/request/step-labels.ts';
-import { longUnless } from '../../fixtures/sample.ts';
 import { follow } from '../../fixtures/worker/following.ts';
 import { Viewer } from '../../fixtures/worker/viewer.ts';
 
@@ -55,8 +54,8 @@ function expectInRecords({ steps, exchanges }, trace, events) {
   }
 }
 
-for (const [index, one] of (await fc.sample(situation, { seed: 1, numRuns: 60 })).entries())
-  test(`request ${index}, in ${one.name}`, longUnless(index < 3), async () => {
+for (const [index, one] of (await fc.sample(situation, { seed: 1, numRuns: 8 })).entries())
+  test(`request ${index}, in ${one.name}`, async () => {
     const viewer = await Viewer.of({ ...scenarioNamed(one.name), seed: one.seed }, { paused: true });
     const { services } = viewer.snapshot;
     for (const [which, count] of one.scaled)

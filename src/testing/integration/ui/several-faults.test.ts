@@ -73,7 +73,7 @@ test('the Network view names single cuts, frozen daemons and blocked ports', asy
   ]);
 });
 
-test('Why on a node begins with its findings', { tags: ['long'] }, async () => {
+test('Why on a node begins with its findings', async () => {
   const page = await play(
     '!port-close node4 4789/udp',
     '!clock-jump node4 90',
@@ -122,7 +122,7 @@ test('a frozen leader is not the leader once another has been elected', async ()
   expect(modelOf(page.snapshot).raft!.titles[0]).toMatch(/^Raft: 2 of 3 managers/);
 });
 
-test('a lost quorum is traced to each missing manager, and to no other fault', { tags: ['long'] }, async () => {
+test('a lost quorum is traced to each missing manager, and to no other fault', async () => {
   const page = await play(
     'node2: docker swarm leave --force',
     '!power-off node3',
@@ -151,7 +151,7 @@ test('a manager behind a firewall gives its side of a partition no quorum', asyn
   expect(partitionsOf(snapshot).map(({ hasQuorum }) => hasQuorum)).toEqual([false, false]);
 });
 
-test('only a task that Swarm will replace is said to wait for that', { tags: ['long'] }, async () => {
+test('only a task that Swarm will replace is said to wait for that', async () => {
   const page = await play(
     'node1: docker service create -d --name each --mode global nginx',
     'node1: docker service create -d --name once --restart-condition none --constraint node.hostname==node4 nginx',
@@ -166,7 +166,7 @@ test('only a task that Swarm will replace is said to wait for that', { tags: ['l
     );
 });
 
-test('a task is explained by what ended it first', { tags: ['long'] }, async () => {
+test('a task is explained by what ended it first', async () => {
   const page = await play(
     'node1: docker service create -d --name once --restart-condition none --constraint node.hostname==node5 alpine false',
     '!power-off node4',
@@ -178,21 +178,21 @@ test('a task is explained by what ended it first', { tags: ['long'] }, async () 
   expect(await page.why(page.task('once', 'node5'))).toMatch(/^Why did once\.1 fail\?.*will not be restarted/);
 });
 
-test('without a quorum, a killed container does not explain where its task is', { tags: ['long'] }, async () => {
+test('without a quorum, a killed container does not explain where its task is', async () => {
   const page = await play(...loseQuorum, 'wait 20', 'node4: docker kill $(docker ps -q)', 'wait 3');
   const task = page.task('web', 'node4');
   expect(await page.why(task)).toMatch(/^Why has web\.5 not been replaced yet\? Only a leader.*asked to kill/);
   expect(await page.why(task, /on node4/)).not.toContain('kill');
 });
 
-test('failing requests are traced to each of their causes', { tags: ['long'] }, async () => {
+test('failing requests are traced to each of their causes', async () => {
   const page = await play('!port-close node4 4789/udp', '!port-close node5 80/tcp', 'wait 30');
   expect(await page.why(`service:${page.snapshot.services[0]!.id}`)).toMatch(
     /^Why do requests fail\?.*4789\/udp on node4.*80\/tcp on node5/,
   );
 });
 
-test('a host that is off or has left shows nothing of its earlier state', { tags: ['long'] }, async () => {
+test('a host that is off or has left shows nothing of its earlier state', async () => {
   const page = await play(
     'node1: docker service create -d --name each --mode global --health-cmd true --health-interval 1s nginx',
     'wait 15',

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** The sidebar, the event sentences and the rules beside an answer fit tasks that are no ordinary replicas. */
 
 import { expect, test } from 'vitest';

@@ -6,7 +6,6 @@ import { lessonScenario } from '../../../content/scenarios/lesson-scenario.ts';
 import { scenarioNamed, scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
 import { findingTextOf } from '../../../diagnosis/findings/finding-words.ts';
 import { cutsOf } from '../../../ui/views/shared/tools/cuts.ts';
-import { testEvery } from '../../fixtures/sample.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { expectNeverSaid, expectNeverShown } from '../../fixtures/ui/never-shown.ts';
 
@@ -454,7 +453,7 @@ test('a manager whose daemon has stopped gives its side of a partition no vote',
   expect(cutsOf(player.world.snapshot()).partitions[0].verdict).toBe('1 of 3 managers: no quorum');
 });
 
-testEvery(3, [
+test.each([
   ['soon', '', 'sh -c "for i in 1 2 3 4; do sleep 1; wget -q db; done; exit 1"'],
   ['after a long delay', '--restart-delay 25s', 'sh -c "for i in 1 2 3 4; do sleep 1; wget -q db; done; exit 1"'],
   ['as unhealthy', '--health-cmd "wget -q db" --health-interval 2s --health-retries 4', 'sleep 1d'],
@@ -508,7 +507,7 @@ test('the list agrees with the caption at the moment of an election', async () =
   expect(symptoms).toContain('node2 has won the election, and is taking over.');
 });
 
-testEvery(4, [1, 2, 3, 4])('with pre-vote, the election after a cut cable is no handover (seed %i)', async (seed) => {
+test.each([1, 2, 3, 4])('with pre-vote, the election after a cut cable is no handover (seed %i)', async (seed) => {
   const reader = await CaptionReader.of(lessonScenario('', { managers: 3, seed, preVote: true }), '!cable-cut node1');
   const { world } = reader.player;
   await reader.play('wait 1');

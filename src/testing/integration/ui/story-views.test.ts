@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** The Application and Network views follow the story, and draw no path that has become impossible. */
 
 import { expect, test } from 'vitest';

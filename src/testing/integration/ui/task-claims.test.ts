@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Reservations and host ports, as the page shows them for a simulated swarm and for the same swarm read through its API. */
 import { describe, expect, test } from 'vitest';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** A change that the leader proposed and could not commit is not told as if it had happened. */
 
 import { expect, test } from 'vitest';

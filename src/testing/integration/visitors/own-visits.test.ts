@@ -1,4 +1,3 @@
-// @module-tag medium
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';

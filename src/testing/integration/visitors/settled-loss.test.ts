@@ -1,4 +1,3 @@
-// @module-tag medium
 // A shortfall is `missing` or `uncounted` while its figure still moves, and becomes `lost` in one step.
 import { expect, test } from 'vitest';
 import { Visited } from '../../fixtures/visited.ts';

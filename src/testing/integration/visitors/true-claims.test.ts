@@ -3,9 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '../../../engine/cluster.ts';
 import { Random, seedStream } from '../../../engine/kernel/random.ts';
+import { seeds } from '../../fixtures/seeds.ts';
 import { Visited } from '../../fixtures/visited.ts';
-
-const SEEDS = Array.from({ length: Number(process.env.VISITOR_SEEDS ?? 5) }, (_, i) => i + 1);
 
 const APPLICATIONS = [
   { scenario: 'voting-app', store: 'db', queue: 'redis', query: "psql -U postgres -tAc 'SELECT COUNT(*) FROM votes'" },
@@ -32,7 +31,7 @@ async function breakSomething(user, rng, favourites) {
 }
 
 describe.each(APPLICATIONS)('$scenario', ({ scenario, store, queue, query }) => {
-  it.each(SEEDS)('seed %i', async (seed) => {
+  it.each(seeds(3))('seed %i', async (seed) => {
     const rng = new Random(seedStream(seed, scenario));
     const perSecond = [1, 2, 2, 10][rng.int(4)];
     const user = new Visited(scenario, { seed, perSecond });

@@ -1,4 +1,3 @@
-// @module-tag medium
 import { expect, it } from 'vitest';
 import { swarmOf } from '../../../../testing/fixtures/cli-user.ts';
 import { groupServices } from './service-groups.ts';

@@ -1,4 +1,3 @@
-// @module-tag medium
 import { expect, it } from 'vitest';
 import { Visited } from '../../../../testing/fixtures/visited.ts';
 import { briefRemarkOn, remarksOn } from './remarks.ts';
