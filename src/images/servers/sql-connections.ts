@@ -40,7 +40,7 @@ export function receive(serving: Serving, incoming: IncomingRequest): void {
   // Touches the file first, so that on a lost NFS mount the query waits before it has changed anything.
   context.files.stat(server.file);
   stream.wire.input += request.bytes;
-  if (!server.pending.some((one) => one.id === id)) proceed(serving, id);
+  wake(serving, id);
   serve(serving);
 }
 
@@ -95,6 +95,12 @@ function backendOf(serving: Serving, id: number, address: string): Backend {
     cancel: (other) => cancel(serving, other),
     random: (length) => Array.from({ length }, () => context.random('sql.logins').int(36).toString(36)).join(''),
   };
+}
+
+/** Goes on with a stream, unless its script is running. */
+function wake(serving: Serving, id: number): void {
+  const { streams, pending } = serving.server;
+  if (streams.has(id) && !pending.some((one) => one.id === id)) proceed(serving, id);
 }
 
 /** Lets a stream's protocol take an answer and read on. Its output goes out once it has no script left to run. */
@@ -186,7 +192,7 @@ function run(serving: Serving, request: Serving['server']['pending'][number]): b
   const wakesAt = (script.pause?.until ?? Number.POSITIVE_INFINITY) - EPOCH;
   if (wakesAt !== request.wakesAt && Number.isFinite(wakesAt)) context.schedule(wakesAt - context.now, SERVE);
   Object.assign(request, { answer, wakesAt });
-  for (const signal of signals) (signal.ends === 'statement' ? cancel : terminate)(serving, signal.id);
+  for (const signal of signals) ({ cancel, terminate, notify: wake })[signal.kind](serving, signal.id);
   return signals.length > 0 && !script.pause?.blocked;
 }
 

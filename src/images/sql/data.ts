@@ -143,6 +143,15 @@ export interface Changes {
   /** The tables that it has created, altered or dropped. */
   tables: Map<string, Table | null>;
   drafts: Map<string, Draft>;
+  /** By their channel and payload. */
+  notifications?: Map<string, Notification>;
+}
+
+export interface Notification {
+  /** The id of a connection. */
+  readonly sender: number;
+  readonly channel: string;
+  readonly payload: string;
 }
 
 export interface Transaction {
@@ -184,6 +193,9 @@ export interface Connection {
   waitsFor?: number;
   /** Its advisory locks, each as often as it was taken. */
   locks?: string[];
+  /** Those that it listens to, and what has not been sent to its client yet. */
+  channels?: Set<string>;
+  notifications?: Notification[];
   lastInsertId?: number;
 }
 

@@ -23,13 +23,24 @@ import {
   rename,
   truncate,
 } from './statements/definitions.ts';
+import { listen, notify, unlisten } from './statements/notify.ts';
 import { insert, insertOfCopy, remove, select, update } from './statements/queries.ts';
 import { runServerStatement } from './statements/server.ts';
 import { trimMirrors } from './store/mirror.ts';
 import { takeSnapshot } from './store/snapshots.ts';
 import { begin, commit, copyOf, rollBack } from './store/transactions.ts';
-import { as, lacking, type NodeName, type NodeOf, nameOf, namesOf, parse, type Statement } from './syntax/parse.ts';
-import { statementsOf, TOKENS, unescaped } from './syntax/script.ts';
+import {
+  all,
+  as,
+  lacking,
+  type NodeName,
+  type NodeOf,
+  nameOf,
+  namesOf,
+  parse,
+  type Statement,
+} from './syntax/parse.ts';
+import { plainOf, statementsOf, TOKENS, unescaped } from './syntax/script.ts';
 import { sleep, waitFor } from './timeouts.ts';
 
 const STATEMENTS: { [Name in NodeName]?: (session: Session, node: NodeOf<Name>, statement: Statement) => SqlResult } = {
@@ -46,6 +57,10 @@ const STATEMENTS: { [Name in NodeName]?: (session: Session, node: NodeOf<Name>, 
   RenameStmt: rename,
   DropStmt: drop,
   TruncateStmt: truncate,
+  ListenStmt: listen,
+  UnlistenStmt: unlisten,
+  NotifyStmt: notify,
+  DoStmt: runBlock,
 };
 
 const SPLITTERS = {
@@ -193,6 +208,18 @@ function chooseRows(session: Session, { tree }: Statement): void {
   session.readsSnapshot = isMysql(session)
     ? 'SelectStmt' in tree && !JSON.stringify(tree).includes('"lockingClause"')
     : /^(Select|Insert|Update|Delete)/.test(nameOf(tree));
+}
+
+/** The only block that is simulated is the usual way to create a type unless it exists. */
+function runBlock(session: Session, { args }: NodeOf<'DoStmt'>): SqlResult {
+  const body = as('String', all('DefElem', args).find(({ defname }) => defname === 'as')?.arg)?.sval ?? '';
+  const pattern = /^BEGIN CREATE TYPE [^;]*; ?EXCEPTION WHEN duplicate_object THEN null; ?END;?$/i;
+  try {
+    run(session, pattern.test(plainOf(body, 'postgres').trim()) ? /CREATE\s[^;]*/i.exec(body)![0] : lacking());
+  } catch (error) {
+    if (!(error instanceof SqlError && error.fields.code === '42710')) throw error;
+  }
+  return done('DO');
 }
 
 /** psql's `\gexec` runs the cells of the last result, instead of printing them. */

@@ -30,8 +30,8 @@ export interface Session {
   readonly skipsGaps: boolean;
   /** The functions that the current statement lends to SQLite. */
   calls: ((...args: Cell[]) => Cell)[];
-  /** The connections whose statement or session a statement has ended. */
-  readonly signals: { id: number; ends: 'statement' | 'session' }[];
+  /** What the server is to do for other connections: end a statement or a session, or send notifications. */
+  readonly signals: { id: number; kind: 'cancel' | 'terminate' | 'notify' }[];
   /** The current statement reads the transaction's snapshot, and not the latest rows. */
   readsSnapshot?: boolean;
   /** The work so far, in steps of SQLite's virtual machine. */

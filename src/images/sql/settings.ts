@@ -133,6 +133,10 @@ export function settingOf(session: Flavour & Pick<Session, 'connection'>, name: 
   return ownValue(transaction?.settings ?? {}, name) ?? ownValue(settings, name) ?? globalSetting(session, name);
 }
 
+/** Clients expect three numbers. */
+export const mysqlVersion = ({ settings, isMariaDb }: Omit<Flavour, 'dialect'>): string =>
+  `${settings.version}.0.0`.split('.').slice(0, 3).join('.') + (isMariaDb ? '-MariaDB' : '');
+
 /** The setting that holds the isolation level of later transactions. */
 export const ISOLATION: Readonly<Record<Dialect, string>> = {
   postgres: 'default_transaction_isolation',

@@ -2,10 +2,13 @@
 import type { Dialect } from '../data.ts';
 import { NotSimulated, SqlError } from '../errors.ts';
 import { isMysql, type Session } from '../session.ts';
+import { mysqlVersion } from '../settings.ts';
 import { findTable, tablesIn } from '../store/catalogue.ts';
+import { announce } from '../store/notifications.ts';
 import { elementsOf } from '../values/cells.ts';
 import * as decimals from '../values/decimals.ts';
 import { BIGINT, BOOL, FLOAT, INT, NUMERIC, TEXT, UUID } from '../values/types.ts';
+import { indexDefinition } from './catalogues.ts';
 import { ADVISORY_LOCKS } from './locks.ts';
 import { arithmetic, compared } from './operators.ts';
 import { binary, type Definition, type Definitions, nullary, typed, unary } from './signatures.ts';
@@ -96,12 +99,12 @@ const setSerial = binary((session, name, last) =>
 
 const connectionId = nullary(({ connection }) => constant(connection.id, INT));
 
-const signal = (ends: 'statement' | 'session'): Definition =>
+const signal = (kind: 'cancel' | 'terminate'): Definition =>
   unary((session, pid) =>
     volatile(session, BOOL, [cast(session, pid, INT)], (id) =>
       id === null
         ? null
-        : Number(session.connections.has(Number(id)) && session.signals.push({ id: Number(id), ends }) > 0),
+        : Number(session.connections.has(Number(id)) && session.signals.push({ id: Number(id), kind }) > 0),
     ),
   );
 
@@ -123,11 +126,10 @@ const OTHER_FUNCTIONS: Definitions = {
     round,
     mod: binary((session, a, b) => arithmetic(session, '%', a, b)),
     version: nullary((session) => {
-      const version = session.settings.version!;
       return constant(
         isMysql(session)
-          ? `${version}${session.isMariaDb ? '-MariaDB' : ''}`
-          : `PostgreSQL ${version} on x86_64-pc-linux-gnu, 64-bit`,
+          ? mysqlVersion(session)
+          : `PostgreSQL ${session.settings.version} on x86_64-pc-linux-gnu, 64-bit`,
         TEXT,
       );
     }),
@@ -136,9 +138,23 @@ const OTHER_FUNCTIONS: Definitions = {
     ...ADVISORY_LOCKS,
     current_database: database,
     current_schema: nullary(() => constant('public', TEXT)),
+    pg_get_indexdef: unary((session, id) =>
+      strict(session, TEXT, [cast(session, id, INT)], (oid: number) => indexDefinition(session, oid)),
+    ),
     pg_backend_pid: connectionId,
-    pg_cancel_backend: signal('statement'),
-    pg_terminate_backend: signal('session'),
+    pg_cancel_backend: signal('cancel'),
+    pg_terminate_backend: signal('terminate'),
+    pg_notify: binary((session, ...args) =>
+      volatile(
+        session,
+        TEXT,
+        args.map((arg) => cast(session, arg, TEXT)),
+        (channel, payload) => {
+          announce(session, String(channel ?? ''), String(payload ?? ''));
+          return '';
+        },
+      ),
+    ),
     to_regclass: unary((session, name) =>
       strict(
         session,
@@ -214,7 +230,9 @@ export function functionCall(session: Session, name: string, args: Term[]): Term
   if (term) return term;
   // These take further arguments on the real servers.
   const hasOtherForms =
-    /^(now|rand|random|setval|date_trunc|substring|json_extract|last_insert_id|extract|date_part)$/.test(name);
+    /^(now|rand|random|setval|date_trunc|substring|json_extract|last_insert_id|extract|date_part|pg_get_indexdef|pg_terminate_backend)$/.test(
+      name,
+    );
   if (definition ? !hasOtherForms : FOREIGN[session.dialect].test(name))
     throw noFunction(session, name, args, definition !== undefined);
   throw new NotSimulated(`the function ${name}(${args.map(({ type }) => type.title).join(', ')})`);

@@ -19,8 +19,8 @@ export interface Field extends Term {
 export interface Source {
   readonly name: string;
   readonly fields: Field[];
-  /** The real table has further columns. */
-  isPartial?: boolean;
+  /** The real table has further columns. `*` then lists ours, or is a gap. */
+  partial?: 'listed' | 'unlisted';
   /** Present for a stored table, with its alias in SQLite. */
   readonly stored?: { table: Table; alias: string };
 }
@@ -86,7 +86,7 @@ function missingSource(scope: Scope, name: string, column: string): SqlError {
 /** Expands `*` or `name.*`. */
 export function fieldsOf(scope: Scope, name?: string): Field[] {
   const sources = scope.sources.filter((source) => source.name === (name ?? source.name));
-  if (sources.some(({ isPartial }) => isPartial)) throw new NotSimulated('all columns of a catalogue');
+  if (sources.some(({ partial }) => partial === 'unlisted')) throw new NotSimulated('all columns of a catalogue');
   if (name !== undefined && sources.length === 0) throw missingSource(scope, name, '*');
   return sources.flatMap((source) =>
     source.fields.filter(({ isHidden }) => name || !isHidden).map((field) => used(scope, source, field)),
@@ -124,7 +124,7 @@ export function columnTerm(scope: Scope, names: readonly string[]): Term {
     sourceName === undefined ? scope.results?.find((field) => isSameName(session, field.name, name)) : undefined;
   const field = result ?? findField(scope, name, sourceName);
   if (field) return field;
-  if (scope.sources.some(({ isPartial }) => isPartial)) throw new NotSimulated(`the column ${name} of a catalogue`);
+  if (scope.sources.some(({ partial }) => partial)) throw new NotSimulated(`the column ${name} of a catalogue`);
   const whole = name === '*' ? sourceName : sourceName === undefined ? name : undefined;
   if (whole !== undefined && !isMysql(session) && hasSource(scope, whole)) return wholeRow(scope, whole);
   if (sourceName === undefined) throw unknownColumn(name);

@@ -6,7 +6,7 @@ import { isMysql } from '../session.ts';
 import { tableNamed } from '../store/catalogue.ts';
 import { mirrorOf } from '../store/mirror.ts';
 import { as, itemsOf, lacking, namesOf } from '../syntax/parse.ts';
-import { INT, TEXT } from '../values/types.ts';
+import { INT } from '../values/types.ts';
 import { catalogueNamed } from './catalogues.ts';
 import { conditionOf, nested, termsOf } from './expressions.ts';
 import { compared } from './operators.ts';
@@ -47,14 +47,10 @@ export function addTable(scope: Scope, name: RangeVar): string {
   if (named) return addSource(scope, named.alias, named.fields, alias);
   const catalogue = catalogueNamed(scope.session, name);
   if (catalogue) {
-    const { names, rows } = catalogue;
-    const item = addSource(
-      scope,
-      `(${valuesQuery(rows, names.length)})`,
-      names.map((one) => ({ name: one, type: TEXT })),
-      alias,
-    );
-    scope.sources.at(-1)!.isPartial = true;
+    const { columns, rows } = catalogue;
+    const item = addSource(scope, `(${valuesQuery(rows(scope.session), columns.length)})`, columns, alias);
+    // Libraries select all columns of the standard's catalogues only to see whether a row exists.
+    scope.sources.at(-1)!.partial = /^information_schema$/i.test(name.schemaname ?? '') ? 'listed' : 'unlisted';
     return item;
   }
   const table = tableNamed(scope.session, name);

@@ -6,11 +6,12 @@ import type { SqlResult } from '../../../lib/clients/psql.ts';
 import type { Dialect } from '../data.ts';
 import { mysqlSyntaxError, SqlError, unknownDatabase } from '../errors.ts';
 import { done, isMysql, type Session } from '../session.ts';
-import { databaseOf, tablesIn } from '../store/catalogue.ts';
+import { databaseOf, isUnique, tableNamed, tablesIn } from '../store/catalogue.ts';
 import { takeSnapshot } from '../store/snapshots.ts';
 import { allTables, define } from '../store/transactions.ts';
 import { lacking } from '../syntax/parse.ts';
 import { plainOf } from '../syntax/script.ts';
+import { INT, TEXT } from '../values/types.ts';
 import { settleIsolation, start } from './control.ts';
 import { assign, selectSettings, set, setIsolation, shownSetting, showVariables } from './set.ts';
 
@@ -47,6 +48,7 @@ const STATEMENTS: readonly Statement[] = [
   [/^SHOW (DATABASES|SCHEMAS)$/i, ({ data }) => column('Database', data.databases), 'mysql'],
   [/^\\l(ist)?\+?$/, ({ data }) => column('Name', data.databases), 'postgres'],
   [/^SHOW TABLES$/i, (session) => column(`Tables_in_${session.connection.database}`, tableNames(session)), 'mysql'],
+  [/^SHOW (?:INDEX|INDEXES|KEYS) (?:FROM|IN) (?:([\w-]+)\.)?([\w-]+)$/i, showIndexes, 'mysql'],
   [/^\\dt?$/, listTables, 'postgres'],
   [/^SELECT user FROM mysql\.user$/i, ({ data }) => column('user', Object.keys(data.passwords)), 'mysql'],
   [/^\\du$/, ({ data }) => column('Role name', Object.keys(data.passwords)), 'postgres'],
@@ -93,6 +95,19 @@ function listTables(session: Session): SqlResult {
   return { tag: '', columns: ['Schema', 'Name', 'Type', 'Owner'], rows };
 }
 
+/** Simplified: it has fewer columns, and lacks a `KEY` that `CREATE TABLE` has declared, which changes no answer. */
+function showIndexes(session: Session, [, schemaname, relname]: RegExpExecArray): SqlResult {
+  const { name, constraints } = tableNamed(session, { schemaname, relname });
+  const rows = constraints
+    .filter(({ kind }) => kind !== 'check')
+    .toSorted((a, b) => Number(b.kind === 'primary') - Number(a.kind === 'primary'))
+    .flatMap((key) =>
+      key.columns.map((one, i) => [name, Number(!isUnique(key)), key.name, i + 1, one, 'A', null, 'BTREE']),
+    );
+  const columns = 'Table Non_unique Key_name Seq_in_index Column_name Collation Sub_part Index_type'.split(' ');
+  return { tag: '', columns, fields: [TEXT, INT, TEXT, INT, TEXT, TEXT, INT, TEXT], rows };
+}
+
 const show = (session: Session, name: string): SqlResult => column(name, [shownSetting(session, name)]);
 
 function showStatus({ uptime, connections }: Session, [, name = '']: RegExpExecArray): SqlResult {
@@ -102,7 +117,7 @@ function showStatus({ uptime, connections }: Session, [, name = '']: RegExpExecA
 
 function kill({ connections, signals }: Session, [, query, id]: RegExpExecArray): SqlResult {
   if (!connections.has(Number(id))) throw new SqlError('42704', '', `1094 (HY000): Unknown thread id: ${id}`);
-  signals.push({ id: Number(id), ends: query ? 'statement' : 'session' });
+  signals.push({ id: Number(id), kind: query ? 'cancel' : 'terminate' });
   return done('');
 }
 

@@ -27,6 +27,7 @@ import {
   versionOf,
   viewOf,
 } from './heap.ts';
+import { deliver } from './notifications.ts';
 import { checkUnchanged, hideEarlierVersions, noteOrigin, takeSnapshot } from './snapshots.ts';
 
 const MAX_ROWS = 500_000;
@@ -43,14 +44,18 @@ export function begin({ connection, now }: Session, scope: Transaction['scope'])
 
 const changesOf = (session: Session): Changes => begin(session, 'statement').changes;
 
-export function copyOf({ tables, drafts }: Changes): Changes {
+export function copyOf({ tables, drafts, notifications }: Changes): Changes {
   const copied = ({ rows, replaced, removed, locked }: Draft): Draft => ({
     rows: [...rows],
     replaced: [...replaced],
     removed: [...removed],
     locked: [...locked],
   });
-  return { tables: new Map(tables), drafts: new Map([...drafts].map(([id, draft]) => [id, copied(draft)])) };
+  return {
+    tables: new Map(tables),
+    drafts: new Map([...drafts].map(([id, draft]) => [id, copied(draft)])),
+    notifications: notifications && new Map(notifications),
+  };
 }
 
 export function rollBack(session: Session): void {
@@ -61,7 +66,8 @@ export function rollBack(session: Session): void {
 
 export function commit(session: Session): void {
   const { data, connection, connections } = session;
-  const { tables, drafts } = changesOf(session);
+  const { tables, drafts, notifications } = changesOf(session);
+  if (notifications) deliver(session, [...notifications.values()]);
   data.tables = allTables(session);
   connection.transaction = undefined;
   if (tables.size + drafts.size === 0) return;

@@ -52,6 +52,9 @@ const DEFINITION_RULES = [
   rule(`((?:,|\\bADD) ?)UNIQUE(?: KEY| INDEX)? (?!KEY\\b|INDEX\\b)(${NAME}) ?\\(`, '$1CONSTRAINT $2 UNIQUE ('),
   rule('\\bUNIQUE (KEY|INDEX)\\b(?<!^CREATE UNIQUE INDEX)', 'UNIQUE'),
   rule(`\\bFOREIGN KEY ${NAME} ?\\(`, 'FOREIGN KEY ('),
+  // Sequelize's type for a UUID.
+  rule('(?<=\\bCHAR\\(36\\)) BINARY\\b', ''),
+  rule('\\bDROP FOREIGN KEY\\b', 'DROP CONSTRAINT'),
   rule('\\bDOUBLE PRECISION\\b', 'DOUBLE'),
   rule('\\bNO ACTION\\b', 'RESTRICT'),
   rule('^(CREATE (?:OR REPLACE )?|DROP )VIEW\\b', '$1§VIEW'),

@@ -82,3 +82,12 @@ SELECT table_name AS name FROM information_schema.tables WHERE table_schema = DA
 SELECT 1 AS ok, 1 + 1 AS solution, "a" AS 'the name'
 CREATE TABLE t (key VARCHAR(5))
 CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT)
+CREATE TABLE shelves (id CHAR(36) BINARY PRIMARY KEY, parent CHAR(36) BINARY, FOREIGN KEY (parent) REFERENCES shelves (id))
+SELECT CONSTRAINT_NAME, COLUMN_NAME, REFERENCED_TABLE_NAME, REFERENCED_COLUMN_NAME FROM INFORMATION_SCHEMA.KEY_COLUMN_USAGE WHERE TABLE_NAME = 'shelves' AND CONSTRAINT_SCHEMA = 'app' AND REFERENCED_TABLE_NAME IS NOT NULL
+ALTER TABLE shelves DROP FOREIGN KEY shelves_ibfk_1
+SET SESSION innodb_lock_wait_timeout = 5, autocommit = ON
+SELECT @@innodb_lock_wait_timeout, @@global.innodb_lock_wait_timeout AS g, @@tx_isolation, @@max_connections
+SHOW VARIABLES LIKE 'autocommit'
+SET max_connections = 5
+SET wait_timeout = 'long'
+KILL 999999

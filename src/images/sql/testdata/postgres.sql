@@ -163,3 +163,26 @@ SELECT $1::text AS name, $2::int + 1 AS next, now()::text IS NULL, 1 AS ok -- ["
 UPDATE todos SET done = true WHERE id = (SELECT id FROM todos WHERE NOT done ORDER BY title LIMIT 1 FOR UPDATE SKIP LOCKED) RETURNING title
 SELECT pg_advisory_xact_lock(1)
 SELECT 1 FROM pg_database WHERE datname = $1 -- ["app"]
+CREATE TABLE "Shelves" (id serial PRIMARY KEY, label text NOT NULL UNIQUE, parent int REFERENCES "Shelves")
+SELECT i.relname, ix.indisprimary, ix.indisunique, ix.indkey, array_agg(a.attname ORDER BY a.attnum), pg_get_indexdef(ix.indexrelid) FROM pg_class t, pg_class i, pg_index ix, pg_attribute a WHERE t.oid = ix.indrelid AND i.oid = ix.indexrelid AND a.attrelid = t.oid AND a.attnum > 0 AND t.relkind = 'r' AND t.relname = 'Shelves' GROUP BY i.relname, ix.indexrelid, ix.indisprimary, ix.indisunique, ix.indkey ORDER BY ix.indkey::text
+SELECT tc.constraint_name, kcu.column_name, ccu.table_name, ccu.column_name FROM information_schema.table_constraints tc JOIN information_schema.key_column_usage kcu ON tc.constraint_name = kcu.constraint_name JOIN information_schema.constraint_column_usage ccu ON ccu.constraint_name = tc.constraint_name WHERE constraint_type = 'FOREIGN KEY' AND tc.table_name = 'Shelves' AND tc.table_catalog = 'app'
+SELECT column_name, is_nullable FROM information_schema.columns WHERE table_name = $1 AND table_schema = current_schema() ORDER BY ordinal_position -- ["Shelves"]
+SELECT EXISTS (SELECT * FROM information_schema.tables WHERE table_name = 'Shelves')
+DO $$ BEGIN CREATE TYPE "Size" AS ENUM ('S', 'L'); EXCEPTION WHEN duplicate_object THEN null; END $$
+DO 'BEGIN CREATE TYPE "public"."Size" AS ENUM(''S''); EXCEPTION WHEN duplicate_object THEN null; END'
+SELECT t.typtype, array_agg(e.enumlabel ORDER BY enumsortorder) FROM pg_type t JOIN pg_enum e ON t.oid = e.enumtypid JOIN pg_catalog.pg_namespace n ON n.oid = t.typnamespace WHERE n.nspname = 'public' AND t.typname = 'Size' GROUP BY 1
+SELECT typname, oid, typarray FROM pg_type LEFT JOIN pg_range ON rngtypid = oid WHERE typtype = 'b' AND oid IN (16, 23, 1184, 3802) ORDER BY oid
+SET statement_timeout = 120000
+SHOW statement_timeout
+SET lock_timeout = 'soon'
+SET max_connections = 5
+BEGIN ISOLATION LEVEL REPEATABLE READ
+SET LOCAL statement_timeout TO '1500ms'
+SHOW statement_timeout
+SHOW transaction_isolation
+SET lock_timeout = '1h'
+ROLLBACK
+SHOW lock_timeout
+RESET statement_timeout
+SELECT pg_notify('', 'x')
+SELECT 'L'::"Size"::text

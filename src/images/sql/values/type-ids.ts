@@ -6,6 +6,7 @@ const type = (name: string, id: number, arrayId: number) => ({ name, id, arrayId
 /** By a type's title. */
 export const TYPE_IDS: Readonly<Record<string, ReturnType<typeof type>>> = {
   boolean: type('bool', 16, 1000),
+  name: type('name', 19, 1003),
   bigint: type('int8', 20, 1016),
   smallint: type('int2', 21, 1005),
   integer: type('int4', 23, 1007),
@@ -25,7 +26,7 @@ export const TYPE_IDS: Readonly<Record<string, ReturnType<typeof type>>> = {
   jsonb: type('jsonb', 3802, 3807),
 };
 
-/** Simplified: all enum types share these. */
+/** Simplified: a result gives these for every enum type. */
 export const ENUM_IDS = { id: 16_386, arrayId: 16_385 };
 
 export function typeIdOf({ kind, title, isArray }: SqlField): number {

@@ -95,7 +95,8 @@ const FURTHER_TYPES = {
 export const typeNameOf = ({ names }: TypeName): string => namesOf(names).at(-1)!.toLowerCase();
 
 export function typeOf(session: Session, given: TypeName): Type {
-  const name = typeNameOf(given);
+  // The parser has folded the case of PostgreSQL's names that have no quotes.
+  const name = isMysql(session) ? typeNameOf(given) : namesOf(given.names).at(-1)!;
   const labels = ownValue(session.data.enums ?? {}, `${session.connection.database}.${name}`);
   const base: Type | undefined = labels ? { kind: 'enum', title: name, labels } : TYPES[session.dialect].get(name);
   if (!base) {

@@ -4,6 +4,7 @@
  */
 import { sha1 } from '@noble/hashes/legacy.js';
 import { type Bytes, bytesOf } from '../../../lib/bytes.ts';
+import { mysqlVersion } from '../settings.ts';
 import type { Backend, Failure } from './backend.ts';
 import { arrayOf, fromArray, type Reader, terminated } from './fields.ts';
 import { int, UTF8MB4 } from './mysql-packets.ts';
@@ -29,9 +30,8 @@ export function greeting(
   status: number,
 ): Bytes {
   const offered = Object.values<number>(CAPABILITIES).reduce((a, b) => a | b) & ~CAPABILITIES.ssl;
-  const version = `${settings.version}.0.0`.split('.').slice(0, 3).join('.') + (isMariaDb ? '-MariaDB' : '');
   return [
-    `\x0a${terminated(version)}${int(id, 4)}${scramble.slice(0, 8)}\0`,
+    `\x0a${terminated(mysqlVersion({ settings, isMariaDb }))}${int(id, 4)}${scramble.slice(0, 8)}\0`,
     int(offered, 2) + int(UTF8MB4, 1) + int(status, 2) + int(offered >>> 16, 2),
     `${int(scramble.length + 1, 1)}${int(0, 10)}${scramble.slice(8)}\0mysql_native_password\0`,
   ].join('');

@@ -1,7 +1,7 @@
 /** The messages that PostgreSQL sends. Source: its manual, "Message Formats". */
 import { type Bytes, bytesOf } from '../../../lib/bytes.ts';
 import type { SqlField } from '../../../lib/clients/psql.ts';
-import type { Connection } from '../data.ts';
+import type { Connection, Notification } from '../data.ts';
 import { TYPE_IDS, typeIdOf } from '../values/type-ids.ts';
 import type { Failure, Success } from './backend.ts';
 import { integer, terminated } from './fields.ts';
@@ -32,6 +32,9 @@ export function errorResponse(failure: Failure): Bytes {
 }
 
 export const noticeResponse = (text: string): Bytes => report('N', { S: 'NOTICE', V: 'NOTICE', C: '00000', M: text });
+
+export const notificationResponse = ({ sender, channel, payload }: Notification): Bytes =>
+  message('A', int32(sender) + terminated(channel) + terminated(payload));
 
 /** Simplified: it names no table, and gives no size or modifier of a type. */
 function described(name: string, field: SqlField | undefined): Bytes {

@@ -17,6 +17,7 @@ import {
   errorResponse,
   message,
   noticeResponse,
+  notificationResponse,
   readyForQuery,
   rowDescription,
 } from './postgres-messages.ts';
@@ -68,6 +69,7 @@ export const postgres: Protocol<State> = {
       if (next) fail(wire, next);
       wire.isSkipping ||= next !== null;
     }
+    sendNotifications(wire, backend);
     return null;
   },
 
@@ -98,7 +100,16 @@ function sendRows(wire: State, result: Success): void {
   wire.summary = result.tag;
 }
 
-function becomeReady(wire: State, { connection }: Backend): void {
+/** They wait until the listener's own transaction has ended. */
+function sendNotifications(wire: State, { connection }: Backend): void {
+  if (!connection?.notifications || connection.transaction) return;
+  wire.output += connection.notifications.map(notificationResponse).join('');
+  connection.notifications = undefined;
+}
+
+function becomeReady(wire: State, backend: Backend): void {
+  const { connection } = backend;
+  sendNotifications(wire, backend);
   if (!connection!.transaction) wire.portals.clear();
   wire.isSkipping = false;
   wire.output += readyForQuery(connection!);

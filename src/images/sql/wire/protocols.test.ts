@@ -88,6 +88,19 @@ describe('PostgreSQL', () => {
     expect((await ended).code).toBe(code);
   });
 
+  it('notifies its listeners of what has been committed', async () => {
+    const { open } = serverOf('postgres:17');
+    const [a, b] = [await open(), await open()];
+    const heard = [];
+    await a.on('notification', ({ payload }) => heard.push(payload)).query('LISTEN news');
+    await b.query("BEGIN; NOTIFY news, 'lost'; ROLLBACK; NOTIFY other, 'unheard'");
+    await b.query("BEGIN; NOTIFY news, 'once'; SELECT pg_notify('news', 'once')");
+    expect(heard).toEqual([]);
+    await b.query('COMMIT');
+    await turn();
+    expect(heard).toEqual(['once']);
+  });
+
   it('tells its clients that it shuts down', async () => {
     const { open, process } = serverOf('postgres:17');
     const ended = once(await open(), 'error');
