@@ -4,7 +4,7 @@ import { mysqlSyntaxError, SqlError } from '../errors.ts';
 import { isMysql, type Session } from '../session.ts';
 import { isSameName, placesOf, primaryKeyOf } from '../store/catalogue.ts';
 import { all, as, itemsOf, lacking, nameOf, namesOf, spellingOf } from '../syntax/parse.ts';
-import { BIGINT, typeNameOf } from '../values/types.ts';
+import { BIGINT } from '../values/types.ts';
 import { conditionOf, nested, ordering, termOf, termsOf } from './expressions.ts';
 import { lockedRows } from './locks.ts';
 import { type Field, fieldsOf, findField, type Grouping, inner, type Query, type Scope, within } from './scope.ts';
@@ -19,11 +19,13 @@ export const rootScope = (session: Session): Scope => ({
   counts: { aliases: 0, depth: 0 },
 });
 
+const uncast = (node: Node): Node => ('TypeCast' in node ? uncast(node.TypeCast.arg!) : node);
+
 /** The name that PostgreSQL gives a column without an alias. */
 function titleOf(node: Node): string | undefined {
   if ('ColumnRef' in node) return namesOf(node.ColumnRef.fields).at(-1);
   if ('FuncCall' in node) return namesOf(node.FuncCall.funcname).at(-1);
-  if ('TypeCast' in node) return titleOf(node.TypeCast.arg!) ?? typeNameOf(node.TypeCast.typeName!);
+  if ('TypeCast' in node) return titleOf(uncast(node)) ?? namesOf(node.TypeCast.typeName!.names).at(-1);
   if ('SQLValueFunction' in node) return node.SQLValueFunction.op?.replace(/^SVFOP_|_N$/g, '').toLowerCase();
   if ('MinMaxExpr' in node) return node.MinMaxExpr.op?.slice(3).toLowerCase();
   if ('A_Expr' in node) return node.A_Expr.kind === 'AEXPR_NULLIF' ? 'nullif' : undefined;
