@@ -2,13 +2,19 @@
 
 import copy from 'buffer/index.js';
 import { coded, received } from '../core/errors.ts';
-import { decodeUtf8, encodeUtf8, utf8Characters } from './bytes.ts';
+import { charactersOf, decodeUtf8, encodeUtf8, fromCharacters, utf8Characters } from './bytes.ts';
 
 const { Buffer } = copy;
 const { from, byteLength, isEncoding } = Buffer;
-const { toString: slowToString, inspect } = Buffer.prototype;
+const { toString: slowToString, write: slowWrite, inspect } = Buffer.prototype;
 
 const isUtf8 = (encoding: unknown): boolean => !encoding || encoding === 'utf8' || encoding === 'utf-8';
+
+/** Makes the views of `subarray`, without the checks of `Buffer`'s own constructor. */
+function View(...args: unknown[]): Buffer {
+  return Reflect.construct(Uint8Array, args, Buffer);
+}
+Object.defineProperty(Buffer, Symbol.species, { value: View, configurable: true });
 
 Object.assign(Buffer, {
   from(value: unknown, ...rest: unknown[]): Buffer {
@@ -32,7 +38,26 @@ Object.assign(Buffer.prototype, {
     if (encoding === 'hex') return bytes.toHex();
     if (encoding === 'base64') return bytes.toBase64();
     if (encoding === 'base64url') return bytes.toBase64({ alphabet: 'base64url', omitPadding: true });
+    if (encoding === 'latin1' || encoding === 'binary') return charactersOf(bytes);
     return (isUtf8(encoding) ? decodeUtf8(bytes) : null) ?? slowToString.call(bytes, encoding);
+  },
+  slice: Uint8Array.prototype.subarray,
+  /** The databases' clients write most of their messages so. */
+  write(this: Buffer, text: string, offset?: number, length?: number | string, encoding?: string): number {
+    const isSized = typeof length === 'number';
+    if (
+      typeof text === 'string' &&
+      Number.isInteger(offset) &&
+      offset! >= 0 &&
+      isUtf8(isSized ? encoding : (length ?? encoding))
+    ) {
+      const bytes = utf8Characters(text);
+      if (bytes.length <= this.length - offset! && !(isSized && bytes.length > length)) {
+        this.set(fromCharacters(bytes), offset);
+        return bytes.length;
+      }
+    }
+    return Reflect.apply(slowWrite, this, [text, offset, length, encoding]);
   },
   [Symbol.for('nodejs.util.inspect.custom')]: inspect,
 });
