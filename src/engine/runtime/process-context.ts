@@ -235,7 +235,10 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
     reportLogin: sockets.reportLogin,
     push: sockets.push,
     write: sockets.write,
-    end: sockets.end,
+    end: (connection) => {
+      process.connections = process.connections.filter((one) => one !== connection);
+      sockets.end(connection);
+    },
     keepAlive: sockets.keepAlive,
     isOpen: sockets.isOpen,
     hangUp: (connection, side) => {

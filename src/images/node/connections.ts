@@ -80,7 +80,9 @@ export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effe
     }
     case 'close':
       run.unsent -= own?.stream?.unsent.length ?? 0;
-      if (own) sockets.hangUp(own.connection);
+      // The kernel still delivers the bytes that are on their way.
+      if (own?.stream?.isOpen && own.queue) sockets.end(own.connection);
+      else if (own) sockets.hangUp(own.connection);
       for (const message of own?.queue ?? []) run.unsent -= sizeOf(message);
       delete run.opened[id];
       return;

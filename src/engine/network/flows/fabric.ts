@@ -647,6 +647,7 @@ export class Fabric {
   private endedByClient(flow: Flow, transit: Transit): void {
     this.notifyServer(flow, { kind: 'hung-up', connection: flow.id }, transit.cause);
     if (!flow.server) return;
+    if (flow.state === 'serving') this.log.abandoned(flow, this.now);
     flow.server = null;
     this.replyTo(flow, transit, { kind: 'close' });
   }

@@ -11,8 +11,8 @@ const { toString: slowToString, write: slowWrite, inspect } = Buffer.prototype;
 const isUtf8 = (encoding: unknown): boolean => !encoding || encoding === 'utf8' || encoding === 'utf-8';
 
 /** Makes the views of `subarray`, without the checks of `Buffer`'s own constructor. */
-function View(...args: unknown[]): Buffer {
-  return Reflect.construct(Uint8Array, args, Buffer);
+function View(memory: ArrayBuffer | number, start?: number, length?: number): Buffer {
+  return Reflect.construct(Uint8Array, [memory, start, length], Buffer);
 }
 Object.defineProperty(Buffer, Symbol.species, { value: View, configurable: true });
 
@@ -35,11 +35,12 @@ Object.assign(Buffer, {
 Object.assign(Buffer.prototype, {
   toString(this: Buffer, encoding?: BufferEncoding, start?: number, end?: number): string {
     const bytes = start === undefined && end === undefined ? this : this.subarray(Math.max(0, start ?? 0), end);
+    if (isUtf8(encoding)) return decodeUtf8(bytes) ?? slowToString.call(bytes);
     if (encoding === 'hex') return bytes.toHex();
     if (encoding === 'base64') return bytes.toBase64();
     if (encoding === 'base64url') return bytes.toBase64({ alphabet: 'base64url', omitPadding: true });
     if (encoding === 'latin1' || encoding === 'binary') return charactersOf(bytes);
-    return (isUtf8(encoding) ? decodeUtf8(bytes) : null) ?? slowToString.call(bytes, encoding);
+    return slowToString.call(bytes, encoding);
   },
   slice: Uint8Array.prototype.subarray,
   /** The databases' clients write most of their messages so. */
