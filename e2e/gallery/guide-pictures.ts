@@ -30,6 +30,20 @@ export const GUIDE_PICTURES: Record<string, Arrange> = {
     return swarm.page;
   },
 
+  async share(swarm) {
+    const { page } = swarm;
+    for (const line of [
+      'docker service create -d --name pinger -e DB_PASSWORD=hermelin alpine ping docker.com',
+      "mkdir hello; cd hello; echo '<h1>Hello class</h1>' > index.html",
+      "printf 'FROM nginx:1.27\\nCOPY index.html /usr/share/nginx/html\\n' > Dockerfile; docker build -t hello .",
+      'echo marten | docker secret create api-key -',
+    ])
+      await swarm.run('node1', line);
+    await page.getByRole('button', { name: 'Share this moment' }).click();
+    await page.getByText("the recipient's services run as yours do").waitFor({ timeout: 120_000 });
+    return page.getByRole('dialog');
+  },
+
   async incident(swarm) {
     await openLesson(swarm, 'incident-18-easy');
     return swarm.page;

@@ -93,6 +93,9 @@ export class HomeworkPage {
   async handIn(): Promise<{ name: string; text: string }> {
     const downloaded = this.#swarm.page.waitForEvent('download');
     await this.button('Hand in').click();
+    const withText = this.#swarm.page.getByRole('button', { name: 'Hand in with the ticked text' });
+    await withText.or(this.#swarm.page.getByText('from your downloads to your teacher')).waitFor({ timeout: 120_000 });
+    if (await withText.isVisible()) await withText.click();
     const download = await downloaded;
     return { name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8') };
   }

@@ -18,6 +18,8 @@ export function endOf({ quorum, tasks, machines }: Snapshot): unknown {
 
 export class KeepPage {
   readonly screen: Locator;
+  /** The dialog about the teacher's own text. */
+  readonly choice: Locator;
   readonly chapters: Locator;
   /** The chapter that is shown. */
   readonly chapter: Locator;
@@ -26,6 +28,7 @@ export class KeepPage {
   constructor(swarm: SwarmPage) {
     this.#swarm = swarm;
     this.screen = swarm.page.getByRole('dialog', { name: 'Keep as a lesson' });
+    this.choice = swarm.page.getByRole('dialog', { name: 'Your text in the lesson' });
     this.chapters = this.screen.getByRole('list', { name: 'Chapters' }).getByRole('listitem');
     this.chapter = this.screen.getByRole('region', { name: 'Chapter', exact: true });
   }
@@ -34,11 +37,18 @@ export class KeepPage {
     return this.screen.getByRole('button', { name, exact: true });
   }
 
-  /** Opens it from Teach. */
+  /** Opens it from Teach, with the text that begins ticked. */
   async open(): Promise<void> {
     const teach = this.#swarm.page.getByRole('button', { name: 'Teach', exact: true });
     await ((await teach.isVisible()) ? teach.click() : this.#swarm.more('Teach'));
     await this.#swarm.page.getByRole('dialog').getByRole('button', { name: 'Keep as a lesson' }).click();
+    const isRead = this.chapters.or(this.screen.getByText('Nothing has happened'));
+    await this.choice.or(isRead).first().waitFor({ timeout: 120_000 });
+    if (await this.choice.isVisible()) await this.takeTickedText();
+  }
+
+  async takeTickedText(): Promise<void> {
+    await this.choice.getByRole('button', { name: 'Keep with the ticked text' }).click();
   }
 
   async expectSameEnd(): Promise<void> {

@@ -88,6 +88,8 @@ export interface ClusterState {
   nextRequest: number;
   /** Ids of the newest requests that were answered with an error. */
   rejected: number[];
+  /** Ids of all requests that have had no successful answer. Their text must not leave as names do. */
+  unaccepted: number[];
   commands: CommandsView;
   inference: InferenceState;
   slotData: DataLedgerState;
@@ -221,6 +223,7 @@ export class Cluster {
       epochMs: SIMULATION_EPOCH_MS,
       nextRequest: 1,
       rejected: [],
+      unaccepted: [],
       commands: NO_COMMANDS,
       inference: initialInference(),
       slotData: new Map(),
@@ -434,6 +437,7 @@ export class Cluster {
   /** Sends a request to a host's daemon. Returns its id; replies come through `takeReplies`. */
   request(host: string, request: ApiRequest): number {
     const id = this.state.nextRequest++;
+    this.state.unaccepted.push(id);
     const machine = this.byName.get(host);
     if (!machine?.answers) {
       this.replies.push({ type: 'refused', id });
@@ -678,6 +682,10 @@ export class Cluster {
     return this.state.rejected;
   }
 
+  get unacceptedRequests(): readonly number[] {
+    return this.state.unaccepted;
+  }
+
   /** Lists the objects that a request to this host can refer to by id. */
   directory(host: string): DirectoryEntry[] {
     return directoryOf(this.machines, host);
@@ -812,6 +820,8 @@ export class Cluster {
       diskOf: (name) => this.byName.get(name)!.runtime.state,
       reply: (id, response) => {
         if (response.status >= 400 && world.rejected.push(id) > MAX_REJECTED_IDS) world.rejected.shift();
+        const waiting = response.status < 400 ? world.unaccepted.lastIndexOf(id) : -1;
+        if (waiting >= 0) world.unaccepted.splice(waiting, 1);
         this.replies.push({ type: 'response', id, response });
       },
       chunk: (id, chunk) => this.replies.push({ type: 'chunk', id, chunk }),

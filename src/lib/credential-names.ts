@@ -29,3 +29,14 @@ export const isCredentialPath = (path: string): boolean =>
 
 export const isCredentialFile = (path: string, text: string): boolean =>
   isCredentialPath(path) || KEY_FILE.test(text) || text.search(KNOWN_TOKENS) >= 0;
+
+/** A line that gives a name a literal value. Group: the name. */
+const ASSIGNMENT =
+  /^[\s-]*(?:(?:export|const|let|var|ENV) +)?["']?([\w.-]+)["']? *(?:= *["']?|: *["']?)(?![\s"'$[{]|process\.|\/run\/secrets|(?:true|false)\b)/gm;
+const URL_PASSWORD = /:\/\/[^\s:/@]*:(?!\$)[^\s/@]+@/;
+
+/** Also finds a credential that is written into a stack file or into code. It only informs, and may miss one. */
+export const holdsCredential = (path: string, text: string): boolean =>
+  isCredentialFile(path, text) ||
+  URL_PASSWORD.test(text) ||
+  [...text.matchAll(ASSIGNMENT)].some(([, name]) => SECRET_NAME.test(name!) && !/^secrets$|_FILE$/.test(name!));

@@ -39,14 +39,14 @@ import type { Micros, TraceEvent } from './events.ts';
 import type { FailureReport, FailureTestOptions } from './failure-test.ts';
 import type { FaultResult } from './faults.ts';
 import type { Fit } from './fit.ts';
-import type { Deployment, DeployRequest, ImportRequest, SharedItem } from './import.ts';
-import { MASKED_AS } from './import.ts';
+import type { Deployment, DeployRequest, ImportRequest } from './import.ts';
 import type { Inventory } from './inventory.ts';
 import type { Lecture, LectureReplay, ReplayPlan } from './kept-lecture.ts';
 import type { PageNote } from './lecture-note.ts';
 import type { LessonProblem } from './lesson-problem.ts';
 import type { LineRepair } from './line-repair.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
+import { MASKED_AS, type SharedDifference, type SharedItem } from './own-text.ts';
 import { pageNoteSchema } from './page-note-schema.ts';
 import type { ProjectExport, ProjectPlan } from './project-plan.ts';
 import type { Repeatable } from './repeatable.ts';
@@ -77,7 +77,16 @@ import type {
 const challengeRecording = typed<ChallengeRecording>(
   v.object({ link: text, metAt: v.optional(v.number()), seal: text }),
 );
-const keptValues = v.optional(v.union([flag, v.literal('needed'), v.array(v.string())]));
+const keptValues = v.optional(v.union([flag, texts]));
+/** `published` is the lesson or sheet that someone else wrote. `beside` is further JSON that leaves, with text of its own. */
+const leaving = {
+  view: text,
+  marks: v.optional(marks),
+  privateValues: keptValues,
+  published: v.optional(v.unknown()),
+  beside: v.optional(v.unknown()),
+  screen: v.optional(typed<SharedScreen>(screenSchema)),
+};
 
 /** It names no type of valibot, which programs that use the library's types do not have. */
 interface Call<Fields, Answer = void> {
@@ -104,6 +113,13 @@ const anyObject = typed<object>(v.looseObject({}));
 
 const placeInText = { text, name: text, at: integer() };
 const textQuestions = { check: { text, name: text }, complete: placeInText, explain: placeInText };
+
+const reviewed = {
+  recording: challengeRecording,
+  challenge: v.optional(anyObject),
+  published: v.optional(v.unknown()),
+  privateValues: keptValues,
+};
 
 export const CALLS = {
   /** `paused` starts the simulation with time paused. `clients` sends client traffic to published ports. */
@@ -375,23 +391,13 @@ export const CALLS = {
    * Records the shown run of a graded challenge. The recording is null if the shown moment does not descend from the
    * start of a challenge.
    */
-  'record-challenge': call({
-    hints: v.number(),
-    metAt: v.optional(v.number()),
-    /** With it, the masked recording is graded before it is returned. */
-    challenge: v.optional(v.unknown()),
-    published: v.optional(v.unknown()),
-  }).answers<{ recording: ChallengeRecording | null }>(),
-  /**
-   * Lists the private values that a recording holds for its grade, and replaces those with the `withheld` ids. If it has
-   * replaced any, `isSolved` says whether the goals are still met.
-   */
-  'review-recording': call({
-    recording: challengeRecording,
-    challenge: anyObject,
-    published: v.optional(v.unknown()),
-    withheld: texts,
-  }).answers<{ recording: ChallengeRecording; contents: SharedItem[]; isSolved?: boolean }>(),
+  'record-challenge': call({ hints: v.number(), metAt: v.optional(v.number()) }).answers<{
+    recording: ChallengeRecording | null;
+  }>(),
+  /** As `list-texts`, for a recording. */
+  'list-recording': call(reviewed).answers<{ contents: SharedItem[] }>(),
+  /** Takes the withheld text out of a recording. `isLost` says that its goals are then no longer met. */
+  'review-recording': call(reviewed).answers<{ recording: ChallengeRecording; isLost?: boolean }>(),
   /**
    * Replays a recording against a challenge. The running cluster does not change. A text is the reason why it cannot be
    * replayed.
@@ -461,26 +467,21 @@ export const CALLS = {
   }).answers<{ deployment: Deployment }>(),
   /**
    * Encodes the shown time as a link and a file, with the view and the bookmarks up to then. `link` is the
-   * part of the URL that follows `#s=`, and `file` is the same session as JSON. `published` is the lesson or sheet
-   * that someone else wrote, and `needed` names the private values whose placeholders change what happens.
+   * part of the URL that follows `#s=`, and `file` is the same session as JSON.
    */
-  share: call({
-    view: text,
-    marks: v.optional(marks),
-    privateValues: keptValues,
-    published: v.optional(v.unknown()),
-    screen: v.optional(typed<SharedScreen>(screenSchema)),
-  }).answers<{
+  share: call(leaving).answers<{
     link: string;
     file: string;
     at: Micros;
     inputs: number;
     hash: string;
     contents?: SharedItem[];
-    needed?: string[];
+    beside?: unknown;
   }>(),
-  /** Lists the values in the commands and files of a lesson or sheet, which leaves as it is written. */
-  'list-values': call({ value: v.nonOptional(v.unknown()) }).answers<{ contents: SharedItem[] }>(),
+  /** Lists the user's text in what `share` or `read-lecture` would send. Without a choice, its first ticks count. */
+  'list-texts': call({ ...leaving, isLecture: v.optional(flag) }).answers<{ contents: SharedItem[] }>(),
+  /** Replays what `share` would send. The differences are null if `cancel-playtest` has named this `run`. */
+  'compare-shared': call({ ...leaving, run: text }).answers<{ differences: SharedDifference[] | null }>(),
   /** Takes the cluster's private values out of the texts of a JSON value. */
   mask: call({
     value: v.nonOptional(v.unknown()),

@@ -50,51 +50,8 @@ export interface LeftOut {
   texts: Readonly<Record<string, string>>;
 }
 
-/** A private value, and what becomes of it when it is shared. A `setting` is a label, an option or any other field. */
-export interface SharedItem {
-  kind:
-    | 'variable'
-    | 'secret'
-    | 'user'
-    | 'password'
-    | 'file'
-    | 'argument'
-    | 'check'
-    | 'input'
-    | 'image'
-    | 'word'
-    | 'line'
-    | 'comment'
-    | 'setting';
-  /** That of the variable, secret, file or setting, of the service with the argument or health check, or of a login's server. */
-  name: string;
-  is: 'kept' | 'replaced';
-  /** It changes with the text. */
-  id: string;
-  text: string;
-  /** The cluster behaves differently without it. */
-  isNeeded: boolean;
-  /** What stands in for it. */
-  placeholder?: string;
-}
-
-/**
- * A `report` names the variable in place of its value. An `export` and the `recording` of a crash get placeholders.
- * So do the lines of a `terminal` and `work`, such as `{ command }` or `{ files }`, which may have values of their own.
- * `words` are masked as an export is, and the answer lists the values that they repeat.
- */
-export const MASKED_AS = ['report', 'export', 'terminal', 'recording', 'work', 'words'] as const;
-export type MaskedAs = (typeof MASKED_AS)[number];
-
-/** The private values that the user lets leave: all, none, the needed ones, or those with these ids. */
-export type KeptValues = boolean | 'needed' | string[];
-
 /** The name of every scenario that copies a real swarm. */
 export const COPIED_SWARM = 'taken-home';
-
-/** Returns true for an imported stack or a copied swarm. Those bring files that the simulation does not read. */
-export const isImported = ({ name, imported }: { name: string; imported?: ImportedStack }): boolean =>
-  imported !== undefined || name === COPIED_SWARM;
 
 /**
  * | Kind | `name` | `value` |

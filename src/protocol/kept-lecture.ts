@@ -1,6 +1,5 @@
 /** What passes between the page and the worker while a lecture is kept as a lesson. Moves are in a lesson's syntax. */
 import type { EventId, Micros } from './events.ts';
-import type { SharedItem } from './import.ts';
 import type { AskedNote, ShownNote } from './lecture-note.ts';
 import type { Decisions } from './replay.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -91,9 +90,8 @@ export interface Lecture {
   endsAt: Micros;
   /** The services whose tasks still keep failing at the end. Their state is a matter of the moment, and is not compared. */
   unsteady: readonly string[];
-  /** As for a shared link. */
-  contents?: readonly SharedItem[];
-  needed?: readonly string[];
+  /** Some of the teacher's own text is withheld. */
+  lacksText?: boolean;
 }
 
 /** A chapter to replay. An exercise and a prediction get goals. */

@@ -1,5 +1,6 @@
 /** The outcome that saved work records, and the report of a replay that ends differently. */
 import type { Micros } from './events.ts';
+import type { Holder } from './text-kinds.ts';
 
 /**
  * The random decisions of a run, by topic and subject, each in the order in which they fell. A number is a position in
@@ -35,6 +36,8 @@ export interface Outcome {
   decisions: Decisions;
   /** Ids of the recorded write requests that the daemon rejected. */
   rejected: number[];
+  /** Ids of all requests that have had no successful answer. Only work that is still to be masked has them. */
+  unaccepted?: readonly number[];
 }
 
 /** One way in which a replay differs from what was saved. `saved` or `now` is null where the object does not exist. */
@@ -58,8 +61,8 @@ export interface ReplayReport {
    */
   match: 'exact' | 'same' | 'unverified' | 'different';
   differences: ReplayDifference[];
-  /** The needed values that the sender has kept private: a file's name, or an empty text for any other value. */
-  withheld?: readonly string[];
+  /** The text that the sender has withheld. The name of a file's earlier version ends in `~`. */
+  omitted?: readonly Holder[];
 }
 
 export interface ReplayProgress {

@@ -5,6 +5,7 @@ import type { Micros } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
+import { withUnaccepted } from '../../sandbox/saved/outcome.ts';
 import { saveSession } from '../../sandbox/saved/saved-branches.ts';
 import type { SavedFiles } from '../../sandbox/saved/saved-files.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
@@ -18,7 +19,7 @@ export const takeoverIndexIn = (inputs: readonly RecordedInput[]): number =>
   inputs.findLastIndex(({ kind }) => kind === 'reseed');
 
 /**
- * Records the history that led to the shown moment, without abandoned branches. Returns null if that moment does not
+ * Records, with all the student's text, the history that led to the shown moment, without abandoned branches. Returns null if that moment does not
  * descend from the start of a challenge, or if the history is too long to be kept.
  */
 export async function recordChallenge(
@@ -28,7 +29,7 @@ export async function recordChallenge(
 ): Promise<ChallengeRecording | null> {
   const saved = saveSession(start, travel);
   if (takeoverIndexIn(saved.inputs) < 0 || !travel.branch.recording.complete) return null;
-  return recordingFrom({ ...saved, files }, hints, metAt);
+  return recordingFrom({ ...saved, outcome: withUnaccepted(saved.outcome!, travel.branch.world), files }, hints, metAt);
 }
 
 /** Cuts a session down to the student's run, and seals that. */

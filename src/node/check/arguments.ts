@@ -10,6 +10,8 @@ export interface CheckOptions extends Pick<ImportRequest, 'nodes' | 'seed'>, Fai
   paths: readonly string[];
   format: ReportFormat;
   isVerbose: boolean;
+  /** The file that gets the exact diff of the remedies. */
+  patch?: string;
   choices: Readonly<Record<string, string>>;
 }
 
@@ -23,6 +25,7 @@ Deploys a stack on a simulated swarm, and tests whether it survives failures. No
   --nodes M+W        M managers and W workers (default 3+2)
   --seed N           the random seed; the same input and seed give the same report
   --format F         text (default), json or junit
+  --patch FILE       writes the remedies to FILE as one diff, with the comments and values that the report masks
   --verbose          also lists the experiments that passed
   --fail-on LEVEL    risk (default), or error, with which risks are reported and pass
   --max-outage N     the seconds for which a service may have no running task (default 120)
@@ -43,6 +46,7 @@ const OPTIONS = {
   format: { type: 'string' },
   'max-outage': { type: 'string' },
   'fail-on': { type: 'string' },
+  patch: { type: 'string' },
   verbose: { type: 'boolean' },
   assume: { type: 'string', multiple: true },
 } as const;
@@ -64,6 +68,7 @@ export function readArguments(args: string[]): CheckOptions {
     failOn,
     isVerbose: values.verbose ?? false,
     ...(outage && { maxOutage: Number.parseInt(outage, 10) }),
+    ...(values.patch !== undefined && { patch: values.patch }),
     paths: positionals,
     format,
     choices: Object.fromEntries((values.assume ?? []).map(choiceOf)),

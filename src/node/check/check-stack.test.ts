@@ -1,7 +1,8 @@
 // @module-tag slow
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { applyPatch } from 'diff';
 import { afterAll, expect, test } from 'vitest';
 import { formatReport } from '../../stacks/report/report-formats.ts';
 import { openStack } from '../../testing/fixtures/tested-stack.ts';
@@ -25,6 +26,25 @@ test('reads .env, keeps its values out of the report, and names the line to chan
   const failure = report.experiments.flatMap(({ failures }) => failures).find(({ is }) => is === 'data-lost');
   expect(failure.place).toEqual({ file: expect.stringMatching(/shop\.yml$/), line: 4 });
   expect(JSON.stringify(report)).not.toContain('very-private-name');
+});
+
+test('the report masks the comment on a changed line, and --patch writes the exact diff', async () => {
+  const stack = `services:
+  web:
+    image: nginx
+    ports: ["80:80"]
+    environment: [A=very-private-value]
+    deploy:
+      restart_policy:
+        condition: none # very-private-comment
+`;
+  const patch = join(folder, 'fix.diff');
+  const report = formatReport(await check(stack, '--patch', patch), 'text');
+  expect(report).toContain('condition: none # ***');
+  expect(report).not.toContain('very-private');
+  const diff = readFileSync(patch, 'utf8');
+  expect(diff).toMatch(/^--- .*shop\.yml\n.*- {8}condition: none # very-private-comment/s);
+  expect(applyPatch(stack, diff)).not.toContain('condition: none');
 });
 
 test('tells of each supply for pasted text once', async () => {

@@ -9,10 +9,11 @@ import { notesOnAssumptions } from '../../stacks/import/scenario-for-stack.ts';
 import { openLocalSession } from '../library/local-session.ts';
 import { type Environment, InputError, readStackFiles } from '../library/read-stack-files.ts';
 import type { CheckOptions } from './arguments.ts';
+import { writePatch } from './write-patch.ts';
 
 /** Throws an `InputError` if the files cannot be read or deployed. Its message and the report hold no private value. */
 export async function checkStack(
-  { paths, format: _, isVerbose: __, maxOutage, failOn, ...settings }: CheckOptions,
+  { paths, format: _, isVerbose: __, patch, maxOutage, failOn, ...settings }: CheckOptions,
   environment: Environment,
   onProgress?: (progress: FailureTestProgress) => void,
 ): Promise<FailureReport> {
@@ -49,6 +50,7 @@ export async function checkStack(
   const repeated = notesOnAssumptions(plan.start.imported?.assumptions ?? []);
   const notes = plan.notes.filter((note) => !repeated.includes(note));
   const whole = { ...report, assumptions: [...new Set([...report.assumptions, ...notes])] };
+  if (patch !== undefined) writePatch(patch, report.problems, plan.start.files ?? {}, typed);
   return JSON.parse(JSON.stringify(await mask(whole)), (key, value: unknown) =>
     key === 'file' ? typed(String(value)) : value,
   ) as FailureReport;

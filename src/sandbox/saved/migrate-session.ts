@@ -7,14 +7,18 @@ const REACHABLE_BY_DEFAULT = 15;
 
 /** `saved` is not validated yet, so whatever is malformed is passed on. Migrating twice changes nothing. */
 export function migrateSession(saved: unknown): object {
-  const { start, outcome } = fieldsOf(saved);
+  const { withheld, ...fields } = fieldsOf(saved);
+  const { start, outcome } = fields;
   const { engine: stated } = fieldsOf(outcome);
   // Format 1 has no outcome.
   const engine = typeof stated === 'number' ? stated : 1;
   // Up to 1.3.0, the rules were flags of the scenario.
   const flags = EARLIER_RULES.filter((rule) => fieldsOf(start)[rule] === true);
   const scenario = Object.entries(fieldsOf(start)).filter(([key]) => !EARLIER_RULES.some((rule) => rule === key));
-  const session = { ...fieldsOf(saved), swarmscope: 2, start: Object.fromEntries(scenario) };
+  // 3.0.0 named the withheld files, and had an empty name for any other value.
+  const omitted =
+    Array.isArray(withheld) && withheld.map((name: unknown) => ({ kind: name ? 'file' : 'setting', name }));
+  const session = { ...fields, ...(omitted && { omitted }), swarmscope: 2, start: Object.fromEntries(scenario) };
   const rules = [...flags, ...rulesOfVersion(engine)];
   return withEarlierRules(engine < REACHABLE_BY_DEFAULT ? mapInputs(session, withReachable) : session, rules);
 }

@@ -36,6 +36,12 @@ function steeringOf(world: World, inputs: readonly RecordedInput[]): Outcome {
   return { engine: ENGINE_VERSION, decisions: world.decisions(), rejected };
 }
 
+/** Adds what masking must know. `world` may be further on, and then knows of later answers. */
+export const withUnaccepted = (outcome: Outcome, world: World): Outcome => ({
+  ...outcome,
+  unaccepted: [...world.unacceptedRequests],
+});
+
 export function isWrite(input: RecordedInput): input is Extract<RecordedInput, { kind: 'request' }> {
   return input.kind === 'request' && input.request.method !== 'GET' && input.request.method !== 'HEAD';
 }

@@ -10,6 +10,7 @@ import type { Outcome } from '../../protocol/replay.ts';
 import type { FollowedPlace } from '../../protocol/request-story.ts';
 import type { SAVED_VIEW_KEY } from '../../protocol/saved-view-key.ts';
 import type { Start } from '../../protocol/start.ts';
+import type { Holder } from '../../protocol/text-kinds.ts';
 import type { SharedScreen } from '../../protocol/worker-messages.ts';
 import type { MemoryFilesData } from '../../shell/os/memory-files.ts';
 import type { Position, RecordedInput } from '../simulation/recording.ts';
@@ -45,8 +46,8 @@ export interface SavedSession extends SavedRun, SharedScreen {
   /** The view that the page showed. */
   [SAVED_VIEW_KEY]?: string;
   followed?: FollowedPlace;
-  /** See `ReplayReport.withheld`. */
-  withheld?: readonly string[];
+  /** See `ReplayReport.omitted`. */
+  omitted?: readonly Holder[];
   /** The shells' files by host. They never depend on the replay. */
   files?: Record<string, MemoryFilesData>;
   /** All branches in order of their ids, if there are several. */

@@ -13,6 +13,7 @@ import { SWARM_PARTS } from '../../protocol/host-files.ts';
 import { EDITS, SLIPS, VALUE_TYPES } from '../../protocol/mismatch.ts';
 import { pageNoteSchema } from '../../protocol/page-note-schema.ts';
 import { decisionsSchema as decisions, startSchema, stringRecord } from '../../protocol/start-schema.ts';
+import { TEXT_KINDS } from '../../protocol/text-kinds.ts';
 import { jsonObject } from '../../protocol/untrusted.ts';
 import { screenSchema } from '../../protocol/what-if-schema.ts';
 
@@ -56,7 +57,7 @@ export const sessionSchema = v.object({
   ...run,
   start: startSchema,
   earlier: v.optional(earlier),
-  withheld: v.optional(texts),
+  omitted: v.optional(v.array(v.object({ kind: v.picklist(TEXT_KINDS), name }))),
   branches: v.optional(v.array(v.unknown())),
   branch: v.optional(v.pipe(count(), v.minValue(1))),
   ...screenSchema.entries,

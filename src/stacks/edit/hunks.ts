@@ -6,7 +6,7 @@ import { diffLines } from 'diff';
 import { privateLines } from './private-lines.ts';
 
 /** Stands for a private line right after a change. `patch` overlooks the mismatch, and `git apply` refuses the diff. */
-const MASKED = '***';
+export const MASKED = '***';
 
 /** The numbers of context lines to try. More of them tell similar services apart, once another diff has moved their lines. */
 const CONTEXTS = [2, 3, 4, 6, 9, 12];
@@ -32,7 +32,7 @@ export function hunksOf(before: string, after: string): string {
   return choices[doubts.indexOf(Math.min(...doubts))]!.map(printed).join('').slice(0, -1);
 }
 
-export const hasMaskedContext = (hunks: string): boolean => hunks.split('\n').includes(` ${MASKED}`);
+export const isMasked = (hunks: string): boolean => hunks.includes(MASKED);
 
 function rowsOf(before: string, after: string): Row[] {
   const hidden = privateLines(before);

@@ -5,17 +5,16 @@ const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split
 /** The texts of these fields are names, ids or fixed words. The fields inside them are classified by themselves. */
 export const PLAIN_FIELDS = setOf(`
   start inputs branches from marks whatIf subject compared with followed copy request requests update query body note
-  file action change written removed report error misfit wait call target tls origin imported assumptions provisions
-  hosts services publish previousSpec outdated spec reached status failure entries folder
+  file action change written removed target origin imported assumptions provisions order targets web route rushHour
+  hosts services publish previousSpec outdated spec reached status failure entries folder beside
   kind is for host hash lens view world profile example mode address architecture availability nodeId exports
-  resources slot state method path paths source volume part device protocol serverName key ref about on off setting only
-  service serviceId container role machine stack form dependsOn containerName ignored addresses differences directory images
+  resources slot state method path paths source volume part device protocol key ref on off setting only
+  service serviceId container role machine stack directory images
   stackFiles ownFiles undecoded stackName options sharedPaths sharedVolumes fileServers logPlugins volumePlugins
   version dockerfile force tail since until stdout stderr stream follow timestamps details all size signal condition
   platform rm forcerm nocache pull q quiet networkmode pause rollback registryAuthFrom insertDefaults verbose scope
   rotateWorkerToken rotateManagerToken rotateManagerUnlockKey noOverwriteDirNonDir copyUIDGID noprune logs v h w
-  limit digests manifests type detachKeys one-shot shared-size serveraddress time earlier keptId withheld
-  mismatch of types given wanted counterpart repair
+  limit digests manifests type detachKeys one-shot shared-size serveraddress time earlier keptId id
 
   Spec PreviousSpec TaskTemplate ContainerSpec HostConfig NetworkingConfig Config Mounts BindOptions VolumeOptions
   TmpfsOptions ImageOptions DriverConfig Driver LogDriver LogConfig Healthcheck HealthCheck Secrets Configs File
@@ -28,7 +27,7 @@ export const PLAIN_FIELDS = setOf(`
   ID Id ServiceID NodeID NetworkID ContainerID SecretID ConfigID EndpointID SecretName ConfigName Container Type Kind
   Source Subpath Propagation Consistency UID GID User Groups GroupAdd Dir WorkingDir Domainname StopSignal Isolation
   CapabilityAdd CapabilityDrop CapAdd CapDrop Hosts ExtraHosts Nameservers Search Dns DnsSearch Links VolumesFrom
-  VolumeDriver Binds NetworkMode PidMode IpcMode UTSMode UsernsMode CgroupnsMode CgroupParent SecurityOpt Runtime
+  VolumeDriver Binds NetworkMode PidMode IpcMode UTSMode UsernsMode CgroupnsMode CgroupParent Runtime
   PathOnHost PathInContainer CgroupPermissions Capabilities CpusetCpus CpusetMems DetachKeys MacAddress Value
   Condition Constraints SpreadDescriptor Architecture OS Os Arch Variant FailureAction Order Protocol PublishMode
   Addr Addresses IP Subnet Gateway IPRange IPv4Address IPv6Address Scope Role Availability Reachability State
@@ -42,9 +41,9 @@ export const PLAIN_FIELDS = setOf(`
 /** The Engine API's fields have capitals, except those of an archive and of a login. */
 export const BODY_FIELDS = setOf('entries path text username password serveraddress auth identitytoken registrytoken');
 
-/** The product writes all that is below these, from names and fixed words. */
+/** The product writes all that is below these, from names and fixed words, apart from a firewall rule's comment. */
 export const SEALED_FIELDS = setOf(`
-  decisions fault order firewall server TLSInfo DriverStatus Details Runtimes RegistryConfig ContainerdCommit
+  fault firewall server TLSInfo DriverStatus Details Runtimes RegistryConfig ContainerdCommit
   RuncCommit InitCommit Containerd FirewallBackend PortBindings AuxiliaryAddresses
 `);
 
@@ -53,26 +52,35 @@ export const BY_NAME = setOf('EndpointsConfig Containers HostFiles');
 
 export const OWN_NAMES = setOf('Name Hostname Aliases Target');
 
-/** These refer to an object by its name. */
-export const REFERENCES = setOf('Target NetworkMode SecretName ConfigName Container container service');
+/** These hold command lines, or the moves of a question. */
+export const LINES = setOf('command commands setup action');
+
+/** The fixed words and ids of a command's report. */
+export const REPORT_FIELDS = setOf('is of for given wanted id');
 
 /** Programs, or the user's prose, that may quote a value. */
-export const ECHOES = setOf('Message Err Error Warning Warnings message title answer wrong left right filters echoes');
+export const ECHOES = setOf(
+  'Message Err Error Warning Warnings message title answer wrong left right about filters echoes',
+);
 
 export const SECRETS = setOf(
   'username password identitytoken registrytoken auth SigningCAKey JoinToken UnlockKey Worker Manager',
 );
 export const ARGUMENTS = setOf('Command Args Entrypoint Cmd Test');
 export const VARIABLES = setOf('Env buildargs');
-export const SETTINGS = setOf('Labels Options DriverOpts Sysctls Annotations Attributes Tmpfs StorageOpt labels');
+export const SETTINGS = setOf(
+  'Labels Options DriverOpts Sysctls Annotations Attributes Tmpfs StorageOpt labels engineLabels',
+);
 
 /** The attributes of an event that are not a container's labels. */
 export const EVENT_ATTRIBUTES = setOf('name image container execID driver type exitCode signal');
 
 /** A client writes these headers itself. */
 export const CLIENT_HEADERS = setOf(`
-  accept accept-encoding accept-language cache-control connection content-length content-type upgrade user-agent size
+  accept accept-encoding accept-language cache-control connection content-length content-type host upgrade user-agent size
 `);
+
+export const LOGIN_HEADER = /^(authorization|cookie|x-registry-(auth|config))$/i;
 
 /** As `PLAIN_FIELDS`, for stack files. */
 export const STACK_FIELDS = setOf(`

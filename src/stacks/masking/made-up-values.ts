@@ -3,7 +3,7 @@ import { drawnValues } from '../../lib/drawn-values.ts';
 import { archiveOfText } from '../../lib/tar-text.ts';
 import { readPem } from '../../lib/tls/pem.ts';
 import { COMMON_FILES } from '../../shell/os/memory-files.ts';
-import type { Place } from './place.ts';
+import type { Placed } from './place.ts';
 
 /** The files of a manager's `/var/lib/docker/swarm`, which a backup holds. */
 const SWARM_FILES = [
@@ -18,7 +18,7 @@ const STICKY_COOKIE = /^[\w-]+=[a-f\d]{16}$/;
 const STICKY_JAR = /^# Netscape HTTP Cookie File\n(#.*\n|\n)*(.*\t[a-f\d]{16}(\n|$))*$/;
 
 /** Returns the cookies that the proxies of a piece of work have made up. */
-export function stickyCookiesIn(places: readonly (readonly [string, Place])[]): string[] {
+export function stickyCookiesIn(places: readonly Placed[]): string[] {
   if (!places.some(([text, { key = '' }]) => STICKY_SETTING.test(key) || STICKY_SETTING.test(text))) return [];
   return places.flatMap(([text, { kind, holder }]) =>
     (kind === 'file' ? STICKY_JAR.test(text) : holder?.name === 'Cookie' && STICKY_COOKIE.test(text))

@@ -5,16 +5,12 @@ import { isRecord } from '../../protocol/is-record.ts';
 import { privateLines } from '../edit/private-lines.ts';
 import type { Rewrite } from './place.ts';
 import { type Options, PrivateValues, type StandIn } from './private-values.ts';
+import { isStackFile, placesInFile } from './reported-files.ts';
 
 /** Equal values get the same placeholder, so a client's password still matches its server's. */
 export class Placeholders {
   readonly #given = new Map<string, string>();
   #last = 0;
-
-  /** Returns the placeholder of a value, if it has got one. */
-  given(value: string): string | undefined {
-    return this.#given.get(value);
-  }
 
   /** Returns a function that gives them out. `work` may have some already, from an earlier time that it was shared. */
   for(work: PrivateValues): StandIn {
@@ -28,28 +24,38 @@ export class Placeholders {
 
 /** Masks a report about `material`, with `${NAME}` for a variable of an env file and `***` for any other value. */
 export function maskReport<Value>(report: Value, material: unknown, options: Options = {}): Value {
-  const values = new PrivateValues(material, { ...options, hidesFilledNames: true });
+  const stacks: string[] = [];
+  const values = new PrivateValues(material, {
+    ...options,
+    open(text, path) {
+      if (isStackFile(text, path)) stacks.push(text);
+      return placesInFile(text, path);
+    },
+    isWritten: (word) => stacks.some((text) => text.includes(word)),
+  });
   const rewrite = values.rewriter((value) => {
     const name = values.found.get(value)?.variable;
     return name === undefined ? '***' : `\${${name}}`;
   });
   // An error is what a program has printed.
   const kind = typeof report === 'string' ? 'echo' : 'prose';
-  return mapTexts(report, (text, key) => (key === 'diff' ? maskDiff(text, values, rewrite) : rewrite(text, { kind })));
+  return mapTexts(report, (text, key) => (key === 'diff' ? maskDiff(text, stacks, rewrite) : rewrite(text, { kind })));
 }
 
 /** A diff must apply, and avoids the lines that have values (`edit/hunks.ts`). Only a hunk that changes one is masked. */
-function maskDiff(diff: string, { places }: PrivateValues, rewrite: Rewrite): string {
+function maskDiff(diff: string, stacks: readonly string[], rewrite: Rewrite): string {
   const withValues = new Set(
-    places.flatMap(([text, { kind }]) => {
-      const isPrivate = kind === 'file' ? privateLines(text) : [];
-      return text.split('\n', isPrivate.length).flatMap((line, index) => (isPrivate[index] ? `-${line}` : []));
+    stacks.flatMap((text) => {
+      const isPrivate = privateLines(text);
+      return text.split('\n').flatMap((line, index) => (isPrivate[index] ? `-${line}` : []));
     }),
   );
-  const hunks = diff.split(/^(?=@@)/m).map((hunk) => {
-    if (!hunk.split('\n').some((line) => withValues.has(line))) return hunk;
-    return hunk.replace(/(?<=^[-+]).*/gm, (line) => rewrite(line, { kind: 'typed' }));
-  });
+  const masked = (line: string): string => rewrite(line.replace(/(?<=(^|\s)#).+/, ' ***'), { kind: 'chosen' });
+  const hunks = diff
+    .split(/^(?=@@)/m)
+    .map((hunk) =>
+      hunk.split('\n').some((line) => withValues.has(line)) ? hunk.replace(/(?<=^[-+]).*/gm, masked) : hunk,
+    );
   return hunks.join('');
 }
 

@@ -1,79 +1,62 @@
-/** A text's place alone says whether it is a value. See README.md. */
-import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../lib/base64.ts';
-import type { SharedItem } from '../../protocol/import.ts';
+/** A text's place alone says whether it is structure or the user's text. See README.md. */
+import type { Holder } from '../../protocol/text-kinds.ts';
 
 /**
- * - `value`: a whole unit of the user's own.
- * - `secret`: a value that does not leave for equalling a name.
+ * - `name`: structure. It is a fixed word, a number, or a name that fits Docker's grammar for its place.
+ * - `own-name`: the name that an object is given.
+ * - `value`, `secret`, `file`, `line`: the user's text, as a whole.
+ * - `image`: a name if it can have been pulled, and otherwise a value.
+ * - `mention`: Docker has not accepted it as a name, so it is one only if all its words are known from elsewhere.
+ * - `refusal`: a refused request or an error as a whole. It is withheld with any of its parts.
  * - `quote`: a part of a value that a program may repeat. It is replaced, but not listed.
- * - `name`: it is no value, as a port, an id or a constraint is not.
- * - `own-name`: the name of something in the cluster. A value that equals it may leave.
- * - `typed`: it has no value of its own, but may repeat a whole one.
+ * - `chosen`: a text that leaves, and may repeat a whole value.
+ * - `shown`: output that the user sees whole before it leaves. It may repeat parts of a value, but keeps their commands.
  * - `echo`: what a program has printed. It may also repeat parts of a value.
  * - `prose`: the product's own sentences, which repeat single words of a value only in quotation marks.
- * - `image`, `file`, `line`: these have places inside them.
  */
 export type PlaceKind =
-  'value' | 'secret' | 'quote' | 'name' | 'own-name' | 'typed' | 'echo' | 'prose' | 'image' | 'file' | 'line';
-
-/** The name by which the user knows a value. */
-export type Holder = Pick<SharedItem, 'kind' | 'name'>;
+  | 'name'
+  | 'own-name'
+  | 'value'
+  | 'secret'
+  | 'file'
+  | 'line'
+  | 'image'
+  | 'mention'
+  | 'refusal'
+  | 'quote'
+  | 'chosen'
+  | 'shown'
+  | 'echo'
+  | 'prose';
 
 export interface Place {
   kind: PlaceKind;
   holder?: Holder | undefined;
-  /** The variable, label or option that the text is assigned to, or the path of a file. */
+  /** The command, request or error that the text is a part of. The user chooses for all of it. */
+  whole?: string | undefined;
+  /** The variable, label or option that the text is assigned to. */
   key?: string | undefined;
-  /** The text has references to variables. These are the literal pieces between them. */
-  pieces?: readonly string[] | undefined;
   /** The text is in an env file. */
   isInEnvFile?: boolean;
-  /** The text is only a part of the file that holds it. */
-  isPartOfFile?: boolean;
-  /** The text is filled into a name of a stack file. */
-  isFilledIn?: boolean;
-  /** It is filled only into host names, addresses and paths, which say where the stack runs. */
-  isLocal?: boolean;
-  /** The text has no `=`. It is a name if a variable is set under it. */
-  isPassedOn?: boolean;
-  /** The text should name something. It leaves if it does, or if a built-in command has that word. */
-  isReference?: boolean;
   /** Arguments follow an image. */
   isFollowed?: boolean;
-  /** A line has led to a successful request or fault. */
-  isSuccessful?: boolean;
-  /** The line is in a note. If it is private and has succeeded, it is emptied, so that its requests stand for it. */
-  isNote?: boolean;
-  /** Returns the text with the places inside it rewritten, for when the value itself leaves. */
-  inside?(rewrite: Rewrite): string;
 }
 
+export type Placed = readonly [text: string, place: Place];
 export type Rewrite = (text: string, place: Place) => string;
 
-/** A part of a text, and what takes its place. */
-export interface Edit {
-  from: number;
-  to: number;
-  text: string;
-}
+export const NAME: Place = { kind: 'name' };
+export const MENTION: Place = { kind: 'mention' };
+export const ECHO: Place = { kind: 'echo' };
 
-/** An edit that overlaps an earlier one is skipped. */
-export function withEdits(text: string, edits: readonly Edit[]): string {
-  let [result, done] = ['', 0];
-  for (const edit of edits.toSorted((a, b) => a.from - b.from || b.to - a.to)) {
-    if (edit.from < done) continue;
-    result += text.slice(done, edit.from) + edit.text;
-    done = edit.to;
-  }
-  return result + text.slice(done);
-}
+export const valuePlace = (kind: Holder['kind'], name = ''): Place => ({
+  kind: kind === 'file' || kind === 'line' ? kind : ['secret', 'user', 'password'].includes(kind) ? 'secret' : 'value',
+  holder: { kind, name },
+});
 
-/** Spells `masked` where `written` has spelled `text`, in the same quotes if no escape is in the way. */
-export function respelled(written: string, text: string, masked: string, quote: (text: string) => string): string {
-  if (masked === text) return written;
-  const at = written.indexOf(text);
-  return at < 0 ? quote(masked) : written.slice(0, at) + masked + written.slice(at + text.length);
-}
+export const isPlaceholder = (text: string): boolean =>
+  /^((# |-- |\/)?[Pp]laceholder(\d*|-[a-z]+)|•+[a-f\d]*)$/.test(text.trim());
 
 /** Docker sets these itself, to names and ids. */
 const DOCKERS_OWN = /^com\.docker\.(stack\.namespace$|swarm\.|compose\.|network\.)/;
@@ -81,7 +64,7 @@ const DOCKERS_OWN = /^com\.docker\.(stack\.namespace$|swarm\.|compose\.|network\
 /** Returns the place of the value of a variable, label or option. */
 export function settingPlace(kind: 'variable' | 'setting', key: string): Place {
   if (key === 'com.docker.stack.image') return { kind: 'image' };
-  return DOCKERS_OWN.test(key) ? { kind: 'name' } : { kind: 'value', key, holder: { kind, name: key } };
+  return DOCKERS_OWN.test(key) ? NAME : { ...valuePlace(kind, key), key };
 }
 
 /** Splits `NAME=value`. Returns null for any other text, such as base64 with its padding. */
@@ -90,30 +73,17 @@ export function splitSetting(text: string): [key: string, value: string] | null 
   return key === undefined ? null : [key, value!];
 }
 
-export const INPUT: Place = { kind: 'value', holder: { kind: 'input', name: 'input' } };
-/** What is typed at a silent prompt. */
-export const SILENT_INPUT: Place = { ...INPUT, kind: 'secret' };
-export const REFERENCE: Place = { kind: 'value', holder: { kind: 'word', name: 'unknown name' }, isReference: true };
+export const wordsOf = (text: string): string[] => text.match(/[\p{L}\p{N}]+/gu) ?? [];
 
-export const loginPlace = (kind: 'user' | 'password', server: string): Place => ({
-  kind: 'secret',
-  holder: { kind, name: server },
-});
-
-/** Rewrites a client's `host` or `host:port`. */
-export const mapHost = (text: string, rewrite: Rewrite): string =>
-  text.replace(/^.+?(?=(:\d+)?$)/s, (host) => rewrite(host, REFERENCE));
-
-/** Rewrites both parts of `user:password`. A text without a colon is a password. */
-export function mapLogin(login: string, rewrite: Rewrite, server = 'a server'): string {
-  const start = login.indexOf(':') + 1;
-  const user = start > 0 ? `${rewrite(login.slice(0, start - 1), loginPlace('user', server))}:` : '';
-  return user + rewrite(login.slice(start), loginPlace('password', server));
+/** Returns a rewrite that changes nothing, and lists each text once for each place that it has. */
+export function collectInto(list: Placed[]): Rewrite {
+  const seen = new Set<string>();
+  return (text, place) => {
+    if (seen.size < seen.add(keyOf(text, place)).size) list.push([text, place]);
+    return text;
+  };
 }
 
-/** The same for a login in base64. */
-export function mapEncodedLogin(encoded: string, rewrite: Rewrite, server: string): string {
-  const login = decodeBase64Text(encoded);
-  const masked = mapLogin(login, rewrite, server);
-  return masked === login ? encoded : encodeBase64(utf8Bytes(masked));
-}
+/** Equal for two texts that are masked alike. */
+export const keyOf = (text: string, { kind, key, holder, whole, isFollowed }: Place): string =>
+  [kind, key, holder?.kind, holder?.name, isFollowed, whole, text].join('\0');

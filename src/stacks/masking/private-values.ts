@@ -1,22 +1,21 @@
 /**
- * Decides which values are private, for every exit and whatever their origin. README.md has the design. It reads only
- * the JSON that is about to leave, so it also covers the work of earlier releases.
+ * Finds the user's text, for every exit and whatever its origin, and replaces what is withheld. README.md has the design.
+ * It reads only the JSON that is about to leave, so it also covers the work of earlier releases.
  */
 import { exampleFiles } from '../../content/examples/example-files.ts';
 import { cached } from '../../lib/cached.ts';
+import { isCredentialPath } from '../../lib/credential-names.ts';
+import type { Holder, TextKind } from '../../protocol/text-kinds.ts';
 import { nameOf } from '../../shell/os/paths.ts';
 import { BUILT_IN } from './built-in-values.ts';
-import { repositoryOf } from './image-places.ts';
-import { mapPlaces } from './json-places.ts';
+import { imageOpener } from './image-places.ts';
 import { PRINTED_WORDS, STACK_FIELDS } from './known-fields.ts';
-import { holds, localValuesIn, rootOf, withoutLocals } from './local-values.ts';
 import { isMadeUp, stickyCookiesIn } from './made-up-values.ts';
 import { type FindOccurrences, printedOccurrences, wholeOccurrences } from './occurrences.ts';
-import { type Holder, type Place, type Rewrite, withEdits } from './place.ts';
-import { collectInto, keyOf, opener, type Placed } from './places-inside.ts';
+import { collectInto, isPlaceholder, keyOf, type Place, type Placed, type Rewrite, wordsOf } from './place.ts';
 import { type Published, publishedIn } from './published-values.ts';
 import { type Found, mapUrlPasswords, type Reach, type Repeated, repetitionsOf } from './repetitions.ts';
-import { isFilledFrom } from './templates.ts';
+import { mapPlaces } from './work-places.ts';
 
 export interface Options {
   /** JSON that came from someone else, such as a lesson or a lab sheet. Its values may leave. */
@@ -27,226 +26,200 @@ export interface Options {
   madeUp?: readonly string[];
   /** Further names of the cluster. */
   names?: Iterable<string>;
-  /** The objects are those of a real swarm, where a password of the lessons is a real one, and configs stay hidden. */
+  /** The objects are those of a real swarm. A password of the lessons is a real one there, and nobody can be asked. */
   isReal?: boolean;
   /** Says whether the value of a variable, label or option may leave because of its key. */
   isShown?(key: string): boolean;
-  /** A variable of an env file stays private even if it was filled into a name or a path. */
-  hidesFilledNames?: boolean;
+  /** Returns the places that stand for a file, or null if it counts as a whole. */
+  open?(text: string, path: string): Placed[] | null;
+  /** Says whether a stack file spells out a word. */
+  isWritten?(word: string): boolean;
 }
 
 /** Returns what stands in for a value. `spelling` is the text that it replaces. */
 export type StandIn = (value: string, spelling: string) => string;
 
-export interface PrivateValue extends Found {
-  /** Where it was first seen. */
-  holder: Holder;
-  /** The variable of an env file that it is the value of. */
-  variable?: string;
+/** What the user chooses about: one value, or a command, request or error with several. */
+export interface Row extends Holder {
+  text: string;
+  values: string[];
 }
 
-const PLACEHOLDER = /^((# |-- )?[Pp]laceholder(\d*|-[a-z]+)|•+[a-f\d]*)$/;
-/** Saved work leaves out the example files that are unchanged. */
-const EXAMPLE_PATHS = ['examples', ...Object.keys(exampleFiles).flatMap((path) => path.split('/'))];
 const NOTHING: ReadonlySet<string> = new Set();
-const URL_PASSWORD: Place = { kind: 'secret', holder: { kind: 'password', name: 'URL' } };
-const GENERATED: Published = {
-  values: new Set(BUILT_IN.values),
-  secrets: new Set(BUILT_IN.secrets),
-  words: new Set(BUILT_IN.words),
-};
+const EXAMPLES = new Set(Object.values(exampleFiles).map((text) => text.trim()));
+const GENERATED: Published = { values: new Set(BUILT_IN.values), words: new Set(BUILT_IN.words) };
+/** A small number, or an id that Docker has given. */
+const DOCKERS_WORD = /^(\d{1,3}|[a-z\d]{25}|[a-f\d]{64})$/;
 
-const isValue = ({ kind }: Place): boolean => kind === 'value' || kind === 'secret' || kind === 'quote';
-const isName = ({ kind }: Place): boolean => kind === 'name' || kind === 'own-name';
+/** A value in several places is listed under the first of these kinds, so that no ticked row lets a password out. */
+const RANKS: readonly TextKind[] = [
+  'secret',
+  'password',
+  'user',
+  'variable',
+  'setting',
+  'header',
+  'image',
+  'file',
+  'config',
+];
+const rankOf = ({ kind, holder, whole }: Place): number => {
+  if (whole !== undefined) return RANKS.length + (holder?.kind === 'refusal' ? 2 : 1);
+  const rank = RANKS.indexOf(kind === 'secret' && holder?.kind === 'input' ? 'secret' : holder!.kind);
+  return rank < 0 ? RANKS.length : rank;
+};
+/** These name the routes, tables and paths of the user's files, which would break if they lost them. */
+const LOOSE: readonly TextKind[] = ['exec', 'request', 'visit', 'refusal', 'line'];
+
+const isValue = ({ kind }: Place): boolean => ['value', 'secret', 'file', 'line', 'quote', 'mention'].includes(kind);
 
 export class PrivateValues {
   /** By their texts, without the blanks around them. */
-  readonly found = new Map<string, PrivateValue>();
-  /** Each text of the material, with images, files and lines as wholes. */
+  readonly found = new Map<string, Found>();
+  /** Each text of the material, with images as wholes. */
   readonly places: Placed[] = [];
   readonly #options: Options;
   readonly #published: readonly Published[];
   readonly #madeUp: ReadonlySet<string>;
-  readonly #open: (leaf: Rewrite) => Rewrite;
-  /** A value that equals one of these may leave. */
+  readonly #withImages: (leaf: Rewrite) => Rewrite;
   readonly #names: Set<string>;
-  /** The words that leave anyway, as parts of names, ports and constraints. */
-  readonly #words = new Set(EXAMPLE_PATHS);
-  /** The names that a stack file spells out. */
-  readonly #written = new Set<string>();
-  /** The private values that names hold. */
-  #local: readonly string[] = [];
-  /** The values that have no references, private or not. */
-  readonly #plain: Placed[] = [];
+  /** The words of the structure. */
+  readonly #words: Set<string>;
+  readonly #rows = new Map<string, Row>();
 
   /** `material` is saved work, objects of the Engine API, or a list of such things. */
   constructor(material: unknown, options: Options = {}) {
-    const { isReal, published, names = [], builtIn = GENERATED } = options;
+    const { isReal, published, names = [], builtIn = GENERATED, open } = options;
     this.#options = options;
     this.#published = isReal ? [] : published ? [builtIn, publishedIn(published)] : [builtIn];
-    this.#names = new Set([...names, 'localhost', '127.0.0.1']);
     mapPlaces(material, collectInto(this.places), { isReal });
     this.#madeUp = new Set([...(options.madeUp ?? []), ...stickyCookiesIn(this.places)]);
-    this.#open = opener(this.places, { isReal, isKnown: (word) => this.#isNameInLine(word) });
-    // A request knows best what a value is called, and a line is judged by the names of all the rest.
+    this.#withImages = imageOpener(this.places, isReal === true);
+    this.#names = new Set([...names, 'localhost', '127.0.0.1']);
+    this.#words = new Set(isReal ? [] : [...this.#names, ...Object.keys(exampleFiles)].flatMap(wordsOf));
     const leaves: Placed[] = [];
-    const collect = this.#open(collectInto(leaves));
-    const openAll = (isNext: (kind: Place['kind']) => boolean): Placed[] => {
-      const done = leaves.length;
-      for (const [text, place] of this.places) if (isNext(place.kind)) collect(text, place);
-      return leaves.slice(done);
-    };
-    const ofRequests = openAll((kind) => kind !== 'file' && kind !== 'line');
-    const ofFiles = openAll((kind) => kind === 'file');
-    for (const [text, { kind }] of ofFiles) if (kind === 'name' || kind === 'own-name') this.#written.add(text);
-    const named = [...ofRequests, ...ofFiles, ...this.places];
-    if (!options.hidesFilledNames)
-      this.#local = localValuesIn(named, this.#written).filter((value) => {
-        const part = value.slice(rootOf(value).length);
-        return part.length >= 3 && !this.#leaves(value, { kind: 'value' }) && !this.#isPrintedAnyway(part);
-      });
-    this.#learnNames(named.filter(([text]) => !this.#local.some((value) => holds(text, value))));
-    openAll((kind) => kind === 'line');
-    const variables = new Set(leaves.flatMap(([, { holder }]) => (holder?.kind === 'variable' ? holder.name : [])));
-    for (const [text, { isPassedOn }] of leaves) if (isPassedOn && variables.has(text)) this.#names.add(text);
-    const values = leaves.filter(([, place]) => isValue(place));
-    for (const [text, place] of values)
-      if (!place.pieces && !place.isPartOfFile) this.#plain.push([text.trim(), place]);
-    for (const [text, place] of values) this.#learn(text, place);
-    for (const [text, { isQuote }] of [...this.found])
-      if (!isQuote)
-        mapUrlPasswords(text, (password) => {
-          this.#learn(password, URL_PASSWORD);
-          return password;
-        });
+    const collect = this.#withImages(collectInto(leaves));
+    for (const [text, place] of this.places)
+      for (const placed of (place.kind === 'file' && open?.(text, place.holder!.name)) || [[text, place] as const])
+        collect(...placed);
+    for (const [text, { kind }] of leaves) {
+      if (kind === 'own-name') this.#names.add(text);
+      if (kind === 'name' || kind === 'own-name')
+        for (const word of [text, ...text.split(/[\s=!,/]+/), ...(isReal ? [] : wordsOf(text))]) this.#words.add(word);
+    }
+    const own = leaves.filter(([text, place]) => isValue(place) && !this.#leaves(text.trim(), place));
+    const ranks = new Map<string, number>();
+    for (const [text, place] of own) this.#learn(text.trim(), place);
+    for (const [text, place] of own)
+      if (place.holder) ranks.set(text.trim(), Math.min(ranks.get(text.trim()) ?? Infinity, rankOf(place)));
+    for (const [text, place] of own)
+      if (place.holder && rankOf(place) === ranks.get(text.trim())) this.#list(text.trim(), place);
   }
 
-  /** Returns a copy of a JSON value without private values, except the `included` ones. */
+  /** In the order of their first use. */
+  get rows(): Row[] {
+    return [...this.#rows.values()];
+  }
+
+  /** Returns a copy of a JSON value without the user's text, except the `included` values. */
   mask<Value>(value: Value, standIn: StandIn, included = NOTHING): Value {
     return mapPlaces(value, this.rewriter(standIn, included), this.#options);
   }
 
-  /** Lists the private values of a part of the material, also those inside others. */
-  listedIn(part: unknown): string[] {
-    const used = new Set<string>();
-    const note: Rewrite = (text, place) => {
-      if (isName(place)) for (const value of this.#local) if (holds(text, value)) used.add(value);
-      if (!isValue(place) || place.kind === 'quote') return text;
-      const value = this.#valueOf(text, place);
-      place.inside?.(note);
-      if (this.#leaves(value, place)) return text;
-      used.add(value);
-      mapUrlPasswords(text, (password) => note(password, URL_PASSWORD));
-      return text;
-    };
-    mapPlaces(part, this.#open(note), this.#options);
-    return [...used].filter((value) => this.found.has(value));
-  }
-
   /** Returns a function that masks one text. */
-  rewriter(plainStandIn: StandIn, included = NOTHING): Rewrite {
-    const local = this.#local.filter((value) => !included.has(value));
-    const standIn: StandIn = (value, spelling) =>
-      (local.includes(value) ? rootOf(spelling) : '') + plainStandIn(value, spelling);
+  rewriter(standIn: StandIn, included = NOTHING): Rewrite {
     const finders = new Map<Reach, FindOccurrences<Repeated>>();
     const finderFor = (reach: Reach): FindOccurrences<Repeated> => {
-      const hidden = [...this.found].filter(([value]) => !included.has(value));
-      const repeated = repetitionsOf(hidden, reach, (word) => this.#isPrintedAnyway(word));
+      const hidden = [...this.found].filter(
+        ([value, { isQuote }]) =>
+          !included.has(value) && !(isQuote && reach !== 'whole' && reach !== 'shown' && isMentioned(value)),
+      );
+      const repeated = repetitionsOf(
+        hidden,
+        reach,
+        (text) => this.#isPrintedAnyway(text),
+        (text) => this.isKnown(text),
+      );
       return (reach === 'whole' ? wholeOccurrences : printedOccurrences)(repeated);
     };
-    const without = (text: string, reach: Reach): string => {
-      const edits = cached(
-        finders,
-        reach,
-        finderFor,
-      )(text).map(({ from, to, value: { value, skip } }) => ({
-        from: from + skip,
+    const without = (text: string, reach: Reach, { kind, holder }: Partial<Place> = {}): string => {
+      let [result, done] = ['', 0];
+      for (const {
+        from,
         to,
-        text: standIn(value, text.slice(from + skip, to)),
-      }));
-      return withEdits(text, edits);
+        value: { value, skip },
+      } of cached(finders, reach, finderFor)(text)) {
+        const { file } = this.found.get(value)!;
+        // A file that has grown holds its earlier version.
+        if (file !== undefined && (holder?.kind === 'config' || nameOf(`/${holder?.name}`) === nameOf(`/${file}`)))
+          continue;
+        // A line that writes a withheld file must not write a placeholder.
+        if (file !== undefined && kind === 'line' && /[\s=]/.test(value)) return standIn(text.trim(), text);
+        if (from + skip < done) continue;
+        result += text.slice(done, from + skip) + standIn(value, text.slice(from + skip, to));
+        done = to;
+      }
+      return result + text.slice(done);
+    };
+    let includedWords: ReadonlySet<string> | undefined;
+    const isMentioned = (text: string): boolean => {
+      includedWords ??= new Set([...included].flatMap((value) => wordsOf(without(value, 'whole'))));
+      return this.isKnown(text, includedWords);
     };
     const leaf: Rewrite = (text, place) => {
-      if (place.kind === 'typed') return without(text, 'whole');
-      if (place.kind === 'echo') return without(text, 'words');
-      if (place.kind === 'prose')
-        return without(text, 'printed').replace(/“[^”]*”|„[^“]*“/g, (quoted) => without(quoted, 'words'));
+      const { kind, key, whole } = place;
+      if (kind === 'chosen') return without(text, 'whole', place);
+      if (kind === 'echo' || kind === 'shown') return without(text, kind === 'echo' ? 'words' : kind);
+      if (kind === 'prose')
+        return without(text, 'printed').replace(/“[^”]*”|„[^“]*“/g, (part) => without(part, 'words'));
+      if (kind === 'refusal')
+        return this.#rows.get(`refusal ${whole}`)?.values.some((value) => !included.has(value)) ? '' : text;
       if (!isValue(place)) return text;
-      const value = this.#valueOf(text, place);
-      const isShown = place.kind === 'value' && place.key !== undefined && this.#options.isShown?.(place.key);
-      if (this.#leaves(value, place) && !isShown) return place.inside?.(leaf) ?? text;
-      if (!isShown && !included.has(value))
-        return place.isNote && place.isSuccessful
-          ? ''
-          : text.replace(text.trim(), (spelling) => standIn(value, spelling));
-      const inner = mapUrlPasswords(place.inside?.(leaf) ?? text, (password) =>
-        password === value ? password : leaf(password, URL_PASSWORD),
-      );
-      return without(inner, 'whole');
+      const value = text.trim();
+      if (kind === 'value' && key !== undefined && this.#options.isShown?.(key))
+        return without(
+          mapUrlPasswords(text, (password) => standIn(password, password)),
+          'whole',
+        );
+      if (this.#leaves(value, place)) return text;
+      if (included.has(value) || (kind === 'mention' && !place.holder && isMentioned(value)))
+        return without(text, 'whole', place);
+      // A request's path stays one.
+      const root =
+        value.startsWith('/') && (kind === 'mention' || LOOSE.includes(place.holder?.kind ?? 'file')) ? '/' : '';
+      return text.replace(value, (spelling) => root + standIn(value, spelling));
     };
-    const rewrite = this.#open(leaf);
+    const rewrite = this.#withImages(leaf);
     // Every host has a copy of each file. A watcher sees new lines of logs for ever, so output is not kept.
     const done = new Map<string, string>();
-    return (text, place) => {
-      if (isName(place)) return withoutLocals(text, local, (value) => plainStandIn(value, value));
-      if (place.kind === 'echo' && this.#options.isReal) return leaf(text, place);
-      return cached(done, keyOf(text, place), () => rewrite(text, place));
-    };
+    return (text, place) =>
+      place.kind === 'file' ? cached(done, keyOf(text, place), () => leaf(text, place)) : rewrite(text, place);
   }
 
-  #learnNames(places: readonly Placed[]): void {
-    for (const [text, { kind, isFilledIn }] of places) {
-      if (kind === 'own-name' || (isFilledIn && !this.#options.hidesFilledNames)) this.#names.add(text);
-      if (kind === 'name' || kind === 'own-name')
-        for (const word of [...text.split(/[\s=!,]+/), ...text.split('/')]) this.#words.add(word);
-    }
-    for (const [text, { kind, key = '' }] of this.places) {
-      if (kind === 'file') for (const part of [key, ...key.split('/')]) this.#words.add(part);
-      if (kind === 'image' && this.#open(() => '')(text, { kind }) === text)
-        for (const word of [text.replace(/@.*/, ''), repositoryOf(text)]) this.#words.add(word);
-    }
-  }
-
-  #learn(text: string, place: Place): void {
-    const value = this.#valueOf(text, place);
-    if (this.#leaves(value, place)) return;
-    const { kind, key, holder = { kind: 'setting', name: '' } } = place;
-    if (key !== undefined && kind === 'value' && this.#options.isShown?.(key)) return;
-    const isQuote = kind === 'quote';
-    const fresh = (): PrivateValue => ({
-      holder,
-      isQuote,
-      isSecret: false,
-      isFile: holder.kind === 'file',
-      keys: new Set(),
-    });
-    const known = cached(this.found, value, fresh);
-    if (known.isQuote && !isQuote) Object.assign(known, fresh());
-    known.isSecret ||= kind === 'secret';
+  #learn(value: string, { kind, key, holder, isInEnvFile }: Place): void {
+    const known = cached(this.found, value, (): Found => ({ isQuote: true, isLoose: true, keys: new Set() }));
+    known.isQuote &&= holder === undefined;
+    known.isLoose &&= holder === undefined || kind === 'mention' || LOOSE.includes(holder.kind);
+    if (kind === 'secret' || (kind === 'file' && isCredentialPath(holder!.name))) known.isSecret = true;
+    if (kind === 'file' || holder?.kind === 'config') known.file ??= holder!.name;
     if (key !== undefined) known.keys.add(key);
-    if (place.isInEnvFile && key !== undefined) known.variable ??= key;
+    if (isInEnvFile && key !== undefined) known.variable ??= key;
   }
 
-  /** A template is judged as the value that it was filled in to, and a part of a file as that file. */
-  #valueOf(given: string, { pieces, isPartOfFile, key, holder }: Place): string {
-    const text = given.trim();
-    if (!pieces && !isPartOfFile) return text;
-    const isWhole = ([whole, place]: Placed): boolean => {
-      if (pieces) return (holder?.kind === 'file' || place.key === key) && isFilledFrom(whole, pieces);
-      return nameOf(`/${place.holder?.name}`) === nameOf(`/${holder?.name}`) && whole.includes(text);
-    };
-    if (!pieces && (this.#isPublished(text) || this.#plain.some(([whole]) => whole === text))) return text;
-    return this.#plain.find(isWhole)?.[0] ?? text;
+  #list(value: string, { holder, whole }: Place): void {
+    const key = whole === undefined ? `value ${value}` : `${holder!.kind} ${whole}`;
+    const { values } = cached(this.#rows, key, () => ({ ...holder!, text: whole ?? value, values: [] as string[] }));
+    if (!values.includes(value)) values.push(value);
   }
 
-  /** Says whether a value leaves by itself. */
-  #leaves(value: string, { kind, isFilledIn, isReference }: Place): boolean {
-    if (value === '' || PLACEHOLDER.test(value)) return true;
-    if (isFilledIn && this.#options.hidesFilledNames) return this.#written.has(value);
-    if ((kind === 'quote' || isReference) && this.#isNameInLine(value)) return true;
-    if (this.#isName(value)) return kind !== 'secret' || this.#published.some(({ secrets }) => secrets.has(value));
-    if (this.#options.isReal) return false;
-    return this.#isPublished(value) || this.#madeUp.has(value) || isMadeUp(value, (word) => this.#isName(word));
+  /** Says whether a text is nobody's secret. */
+  #leaves(value: string, { kind, key }: Place): boolean {
+    if (value === '' || isPlaceholder(value)) return true;
+    if ((kind === 'mention' || kind === 'quote') && this.isKnown(value)) return true;
+    if (this.#options.isReal)
+      return kind === 'value' && (this.#isName(value) || (key !== undefined && this.#options.isShown?.(key) === true));
+    if (EXAMPLES.has(value) || this.#madeUp.has(value) || this.#isPublished(value)) return true;
+    return isMadeUp(value, (word) => this.#isName(word));
   }
 
   #isPublished(value: string): boolean {
@@ -258,21 +231,22 @@ export class PrivateValues {
     return this.#names.has(text) || this.#names.has(text.replace(/^tasks\.|^\/run\/secrets\/|:\d{1,5}$/g, ''));
   }
 
-  #isNameInLine(word: string): boolean {
-    const isPath = word.includes('/') && word.split('/').every((part) => /^[.~]*$/.test(part) || this.#words.has(part));
-    return (
-      this.#isName(word) ||
-      this.#words.has(word) ||
-      isPath ||
-      /^(\d{1,3}|[.~-]+)$/.test(word) ||
-      this.#published.some(({ words }) => words.has(word))
-    );
+  /** Says whether each word of a text is in the structure, in published commands, or among `more`. */
+  isKnown(text: string, more = NOTHING): boolean {
+    const isKnown = (word: string): boolean => this.#isWord(word) || more.has(word) || DOCKERS_WORD.test(word);
+    return wordsOf(text).every(isKnown);
   }
 
-  #isPrintedAnyway(word: string): boolean {
-    if (this.#options.hidesFilledNames && this.found.get(word)?.variable !== undefined && !this.#written.has(word))
-      return PRINTED_WORDS.has(word);
+  #isWord(word: string): boolean {
     const plain = word.toLowerCase();
-    return this.#isNameInLine(word) || this.#isPublished(word) || PRINTED_WORDS.has(plain) || STACK_FIELDS.has(plain);
+    const isProducts = PRINTED_WORDS.has(plain) || STACK_FIELDS.has(plain);
+    return this.#words.has(word) || isProducts || this.#published.some(({ words }) => words.has(word));
+  }
+
+  /** A variable of an env file stays private in a report, even if it was filled into a name. */
+  #isPrintedAnyway(text: string): boolean {
+    if (this.found.get(text)?.variable !== undefined && !this.#options.isWritten?.(text))
+      return PRINTED_WORDS.has(text);
+    return this.#isName(text) || this.#isWord(text) || this.#isPublished(text);
   }
 }

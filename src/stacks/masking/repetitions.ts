@@ -9,43 +9,62 @@ export interface Repeated {
 }
 
 export interface Found {
-  isSecret: boolean;
+  isSecret?: boolean;
   /** It is a part of a value, which only a program's output repeats. */
   isQuote: boolean;
-  isFile: boolean;
+  /** It is replaced in output, but not in the text that the user lets leave. */
+  isLoose: boolean;
+  /** The path of the file whose text it is. */
+  file?: string;
   /** The variables, labels and options that it is assigned to. */
   keys: Set<string>;
+  /** The variable of an env file that it is the value of. */
+  variable?: string;
 }
 
-/** `whole`: files and requests. `printed`: also the lines of a value. `words`: also its single words. */
-export type Reach = 'whole' | 'printed' | 'words';
+/**
+ * `whole`: the text that the user lets leave. `printed`: also the lines of a value. `words`: also its single words.
+ * `shown`: as `words`, but without the loose values.
+ */
+export type Reach = 'whole' | 'printed' | 'words' | 'shown';
 
 /** Such a value occurs all over, so it is replaced only in its own place. */
 const isShort = (value: string, isSecret = false): boolean =>
   value.length < (isSecret ? 3 : 5) || /^\d{1,5}$/.test(value);
 
-/** Returns what each spelling stands for. A known word is never replaced: the gaps would give the value away. */
+/**
+ * Returns what each spelling stands for. A known word is never replaced, because the gaps would give the value away.
+ * Nor is a line of known words, such as `replicas: 3`.
+ */
 export function repetitionsOf(
   values: Iterable<readonly [string, Found]>,
   reach: Reach,
   isKnown: (word: string) => boolean,
+  hasKnownWords: (line: string) => boolean,
 ): Map<string, Repeated> {
   const [wholes, parts] = [new Map<string, Repeated>(), new Map<string, Repeated>()];
-  for (const [value, { isSecret, isQuote, isFile, keys }] of values) {
-    if (isQuote && reach === 'whole') continue;
+  for (const [value, { isSecret, isLoose, file, keys }] of values) {
+    if (isLoose && (reach === 'whole' || reach === 'shown')) continue;
     if (!isShort(value, isSecret) && !isKnown(value))
       for (const spelling of spellingsOf(value)) wholes.set(spelling, { value, skip: 0 });
     else
       for (const key of keys)
-        for (const start of ['=', '="', "='", ':', ': ', ': "', '": "', '":"'].map((sign) => key + sign))
-          wholes.set(start + value, { value, skip: start.length });
+        for (const start of ['=', '="', "='", '==', ' == ', '!=', ' != ', ':', ': ', ': "', ": '", '": "', '":"'])
+          wholes.set(key + start + value, { value, skip: key.length + start.length });
+    if (file === undefined)
+      mapUrlPasswords(value, (password) => {
+        if (!isShort(password, true) && !isKnown(password))
+          for (const spelling of spellingsOf(password)) parts.set(spelling, { value, skip: 0 });
+        return password;
+      });
     if (reach === 'whole') continue;
     const lines = value.includes('\n') ? value.split(/\s*\n\s*/).filter(({ length }) => length >= 8) : [];
-    for (const line of lines) if (!isKnown(line)) parts.set(line, { value, skip: 0 });
-    for (const word of reach === 'words' && (isSecret || !isFile) ? value.split(/[\s"'`;|&<>,]+/) : []) {
+    for (const line of lines) if (isSecret ? !isKnown(line) : !hasKnownWords(line)) parts.set(line, { value, skip: 0 });
+    for (const word of reach !== 'printed' && (isSecret || file === undefined) ? value.split(/[\s"'`;|&<>,]+/) : []) {
       // Of `password=abc`, the key is a name.
       const skip = splitSetting(word) ? word.indexOf('=') + 1 : 0;
       const part = word.slice(skip);
+      if (isLoose && hasKnownWords(part)) continue;
       if (!isShort(part) && !isKnown(part)) parts.set(part, { value, skip: 0 });
       else if (skip > 0 && part !== '') parts.set(word, { value, skip });
     }

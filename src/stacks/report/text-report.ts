@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { shortList } from '../../diagnosis/words/wording.ts';
 import { alignedRows } from '../../lib/aligned-rows.ts';
 import type { Acceptance, Coverage, FailureReport, FilePlace, Premise, Problem } from '../../protocol/failure-test.ts';
-import { hasMaskedContext } from '../edit/hunks.ts';
+import { isMasked } from '../edit/hunks.ts';
 
 export const paragraphs = (all: string[][]): string =>
   all
@@ -60,8 +60,8 @@ function problemLines(problem: Problem, report: FailureReport): string[] {
     whyNoFix,
     ...distinct(remedies).map(withServiceNames),
     price ? t`Price: ${price}` : '',
-    fix?.changes.some(({ diff }) => hasMaskedContext(diff))
-      ? t`*** stands for a line that may be private. \`git apply\` needs that line, so use \`patch -p0\`.`
+    fix?.changes.some(({ diff }) => isMasked(diff))
+      ? t`*** stands for text that may be private. \`swarmscope check --patch FILE\` writes the exact diff.`
       : '',
   ];
   const heading = severity === 'error' ? `✗ ${t`Error: ${title}`}` : `! ${t`Risk: ${title}`}`;

@@ -41,6 +41,7 @@ export async function checkClassPath(browser: Browser, address: string, passed: 
 
   await press(browser, 'Teach');
   await press(browser, 'Keep as a lesson');
+  await press(browser, 'Keep with the ticked text');
   await press(browser, 'Make it an exercise');
   await shows(browser, FRONT, /Your solution meets the goals.*The replay ends as your class did/s);
   await press(browser, 'Close');
@@ -67,6 +68,7 @@ export async function checkClassPath(browser: Browser, address: string, passed: 
   await press(browser, 'Show the assignment');
   await browser.evaluate(CATCH_DOWNLOAD);
   await press(browser, 'Hand in');
+  await press(browser, 'Hand in with the ticked text');
   const result = await until('the result file', () => browser.evaluate<string | null>('window.downloaded ?? null'));
   await press(browser, 'Close');
   passed('its exercise is solved and handed in');

@@ -63,7 +63,6 @@ export class Student {
       call: 'record-challenge',
       hints,
       metAt: (await this.snapshot()).now,
-      challenge: this.#challenge,
     });
     if (!recording) throw new Error('no challenge is being recorded');
     return recording;

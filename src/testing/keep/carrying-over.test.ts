@@ -64,9 +64,7 @@ test('a pasted token, a login, an id, a prompt and Ctrl-C', async () => {
   await teacher.talk(40);
   await teacher.press('\x03');
   await teacher.type(`docker kill ${id.slice(0, 4)}`, 20);
-  const { contents } = (await teacher.keep()).lecture;
-  expect(contents!.map(({ text }) => text)).toEqual(['echo hellp\x7fo']);
-  const kept = await teacher.keep(undefined, [contents![0]!.id]);
+  const kept = await teacher.keep();
   expect(commandsOf(kept)).toEqual([
     'node1: docker swarm init',
     'node2: docker swarm join --token {{worker-token}} node1:2377',
@@ -144,7 +142,8 @@ test('false starts are unticked, and a difference names its chapter', async () =
   await teacher.call({ call: 'undo' });
   await teacher.type('docker service create --name db --network back redis:7', 20);
   await teacher.type('docker node update --availability drain node3');
-  const kept = await teacher.keep();
+  expect(titlesOf(await teacher.keep())).not.toContain('(A command that failed)');
+  const kept = await teacher.keep(undefined, true);
   expect(titlesOf(kept)).toEqual([
     'The network back',
     '(A command that failed)',
@@ -153,7 +152,7 @@ test('false starts are unticked, and a difference names its chapter', async () =
     'Draining node3',
   ]);
   const without = async (key: number) =>
-    (await teacher.keep((draft) => withChapter(draft, key, { isTicked: false }))).replay.difference;
+    (await teacher.keep((draft) => withChapter(draft, key, { isTicked: false }), true)).replay.difference;
   expect(await without(0)).toMatchObject({ chapter: 0, is: 'fails', message: expect.stringContaining('back') });
   expect(await without(4)).toEqual({
     chapter: 1,
@@ -162,7 +161,7 @@ test('false starts are unticked, and a difference names its chapter', async () =
     inClass: 'ready drain worker',
     inReplay: 'ready active worker',
   });
-  const joined = await teacher.keep((draft) => joinedWithEarlier(withChapter(draft, 1, { isTicked: true }), 4));
+  const joined = await teacher.keep((draft) => joinedWithEarlier(withChapter(draft, 1, { isTicked: true }), 4), true);
   expect([joined.lesson.steps.length, joined.replay.difference]).toEqual([3, null]);
 });
 
@@ -177,7 +176,9 @@ test('private values follow the rule for sharing', async () => {
   await teacher.type('docker service create --name app --env-file app.env -e DB_PASSWORD=Vq7rrw4 nginx:1.26', 20);
   const values = /Zq64abc1|Kx91mmq2|sesamum|Vq7rrw4|opensesame/g;
   const kept = await teacher.keep();
-  expect(kept.replay.difference).toBeNull();
+  expect([kept.lecture.lacksText, kept.replay.difference]).toMatchObject([true, { is: 'fails', message: /app.env/ }]);
+  // Without its typed line, the service is created by a command that needs no file.
+  expect((await teacher.keep(undefined, false)).replay.difference).toBeNull();
   const opening = await decodeLink(kept.lesson.moment!);
   expect(JSON.stringify([kept.source, opening, (await teacher.call(share)).file]).match(values)).toBeNull();
   expect(new Set((await teacher.keep(undefined, true)).source.match(values)).size).toBe(4);

@@ -29,10 +29,9 @@ beforeAll(async () => {
     'docker service update -d --args redis-server cache',
   ])
     await teacher.type(line, 20);
-  const { contents } = (await teacher.call({ call: 'read-lecture', run: '' })).lecture!;
   kept = await teacher.keep(
     (draft) => ({ ...draft, chapters: draft.chapters.map((chapter) => ({ ...chapter, form: 'exercise' })) }),
-    contents!.flatMap(({ id, text }) => (text === 'Herbst2026qZ' ? [] : id)),
+    true,
   );
 });
 
@@ -41,7 +40,7 @@ const goalsAt = (index: number): string[] => triedAt(index).goals.map(({ say }) 
 
 test('each setting has a goal, or is listed as unchecked', () => {
   expect(kept.replay.chapters.map(({ tried }) => tried!.fault)).toEqual([null, null, null, null, null]);
-  expect(goalsAt(0)).toContain('cache runs the command `redis-server --requirepass placeholder3`');
+  expect(goalsAt(0)).toContain('cache runs the command `redis-server --requirepass Herbst2026qZ`');
   expect(goalsAt(1)).toContain('back has `--attachable`');
   for (const part of [
     '--publish published=53,target=53,protocol=udp,mode=host',
@@ -70,12 +69,12 @@ test('each setting has a goal, or is listed as unchecked', () => {
 });
 
 test.each<[string, number, string, boolean]>([
-  ['with the command', 0, `${CACHE} placeholder3`, true],
-  ['without the program that the image adds', 0, `${CACHE.replace(' redis-server', '')} placeholder3`, true],
+  ['with the command', 0, `${CACHE} Herbst2026qZ`, true],
+  ['without the program that the image adds', 0, `${CACHE.replace(' redis-server', '')} Herbst2026qZ`, true],
   ['without the command', 0, 'docker service create -d --name cache redis:7', false],
-  ['with another password', 0, `${CACHE} placeholder32`, false],
-  ['with its words in another order', 0, `${CACHE.replace('--requirepass', 'placeholder3')} --requirepass`, false],
-  ['with further words', 0, `${CACHE} placeholder3 --port 7000`, false],
+  ['with another password', 0, `${CACHE} Herbst2026qZ2`, false],
+  ['with its words in another order', 0, `${CACHE.replace('--requirepass', 'Herbst2026qZ')} --requirepass`, false],
+  ['with further words', 0, `${CACHE} Herbst2026qZ --port 7000`, false],
   ['as in class', 3, WEB, true],
   ['with a longer value', 3, WEB.replace('COLOR=blue', 'COLOR=blueish'), false],
   ['with a writable volume', 3, WEB.replace(',readonly', ''), false],

@@ -1,7 +1,6 @@
 // @module-tag slow
 /** A kept line plays as it did at the teacher's terminal, with what was typed at its prompts. */
 import { expect, test, vi } from 'vitest';
-import { withChapter } from '../../course/keep/draft.ts';
 import { type Kept, Teacher } from './teacher.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -47,14 +46,10 @@ test('what `read` has read stays in its variable, and is private if it was not s
   await teacher.type('docker service create --name $NAME redis:7 redis-server --requirepass $RP', 20);
   await answer(teacher, 'docker login && echo done', 'me\r', 'heron\r');
   await teacher.type('echo badger | docker secrte create pw -');
-  const kept = await teacher.keep(
-    (draft) => withChapter(draft, draft.chapters.at(-1)!.key, { isTicked: true }),
-    'needed',
-  );
+  const kept = await teacher.keep();
   expect(kept.replay.difference).toBeNull();
   expect(kept.source).toMatch(/read -s -p "Password: " RP <<< placeholder\d+$/m);
   expect(kept.source).toMatch(/echo placeholder\d+ \| docker login -u placeholder\d+ --password-stdin && echo done$/m);
-  expect(kept.source).toMatch(/node1: placeholder\d+$/m);
   expect(JSON.stringify([kept.source, kept.replay]).match(/hedgehog|otter|heron|badger/g)).toBeNull();
   const shown = JSON.stringify(teacher.received.filter(({ type }) => type !== 'result'));
   expect([shown.includes('Password: '), shown.match(/hedgehog|otter|heron/g)]).toEqual([true, null]);

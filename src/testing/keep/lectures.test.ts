@@ -43,7 +43,6 @@ test.each(Object.entries(LECTURES))('the lecture %s', async (_name, lecture) => 
   expect(Object.values(kept.end).filter((state) => state.startsWith('running ')).length).toBeGreaterThan(3);
   const unticked = draft.chapters.filter(({ isTicked }) => !isTicked);
   expect(unticked.filter(({ topic }) => topic === 'undone')).toHaveLength(1);
-  expect(unticked.filter(({ moves }) => /: placeholder\d+$/.test(moves[0]!)).length).toBeGreaterThan(0);
   expect(source).not.toContain('docker x');
   // A student gets the lesson from a link. Its engine needs no help to repeat Keep's replay, event for event.
   const linked = readMarkdownLesson(withoutDerived(source), '');

@@ -1,4 +1,5 @@
 /** A teacher who types and clicks in a session without a page, and then keeps the lecture as the Keep screen does. */
+
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../course/format/lesson.ts';
 import { readWithSource } from '../../course/format/lesson-formats.ts';
@@ -6,6 +7,7 @@ import { type Draft, draftOf, planOf, tickedOf } from '../../course/keep/draft.t
 import { writeKeptLesson } from '../../course/keep/write-lesson.ts';
 import { createCluster } from '../../images/clusters.ts';
 import type { Lecture, LectureReplay } from '../../protocol/kept-lecture.ts';
+import type { KeptValues, SharedItem } from '../../protocol/own-text.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
@@ -97,10 +99,13 @@ export class Teacher {
     await this.talk(1);
   }
 
-  async keep(
-    edit = (draft: Draft): Draft => draft,
-    privateValues: boolean | 'needed' | string[] = false,
-  ): Promise<Kept> {
+  async texts(): Promise<SharedItem[]> {
+    return (await this.call({ call: 'list-texts', isLecture: true, view: '' })).contents;
+  }
+
+  /** Without a choice, the teacher takes the texts that begin ticked. */
+  async keep(edit = (draft: Draft): Draft => draft, choice?: KeptValues): Promise<Kept> {
+    const privateValues = choice ?? (await this.texts()).flatMap(({ id, beginsTicked }) => (beginsTicked ? id : []));
     const lecture = (await this.call({ call: 'read-lecture', run: '', privateValues })).lecture!;
     const draft = edit(draftOf(lecture, 'A lecture'));
     const replay = (await this.call({ call: 'replay-lecture', run: '', plan: planOf(lecture, draft) })).replay!;

@@ -15,7 +15,7 @@ test('an application that was shared without its code opens, and names the file 
   const link = /#s=([^&]+)/.exec(sample('withheld.link.txt'))![1]!;
   const { failure, replay } = await connect()({ call: 'open', moment: { link } });
   expect(failure).toBeNull();
-  expect(replay!.withheld).toContain('notes/app.js');
+  expect(replay!.omitted).toContainEqual({ kind: 'file', name: 'notes/app.js' });
 });
 
 test('a kept lecture has its exercise, and ends as its class did', async () => {

@@ -5,6 +5,7 @@ import { MovePlayer } from '../../course/trials/move-player.ts';
 import { openCluster } from '../../course/trials/open-cluster.ts';
 import { createCluster } from '../../images/clusters.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
+import { quickOutcomeOf, withUnaccepted } from '../../sandbox/saved/outcome.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 
@@ -16,7 +17,9 @@ const platform: SandboxPlatform = {
   wallNow: () => 0,
 };
 
-export async function playedLesson(lesson: Lesson): Promise<Pick<SavedSession, 'start' | 'inputs' | 'files'>> {
+export async function playedLesson(
+  lesson: Lesson,
+): Promise<Pick<SavedSession, 'start' | 'inputs' | 'files' | 'outcome'>> {
   const { start, travel, files } = await openCluster(lesson, platform, () => {});
   const { world, recording } = travel.branch;
   world.observer = null;
@@ -27,5 +30,6 @@ export async function playedLesson(lesson: Lesson): Promise<Pick<SavedSession, '
     for (const move of moves) await player.playIfPossible(move);
     if (moves.length > 0) await player.pass(SECONDS_AFTER_STEP);
   }
-  return { start, inputs: [...recording.inputs], files: player.sandbox.runner.changedFiles() };
+  const outcome = withUnaccepted(quickOutcomeOf(world, recording.inputs), world);
+  return { start, inputs: [...recording.inputs], files: player.sandbox.runner.changedFiles(), outcome };
 }

@@ -1,5 +1,5 @@
 /** Asks the worker to replace the cluster's private values in data that the page exports. */
-import type { MaskedAs } from '../../protocol/import.ts';
+import type { MaskedAs } from '../../protocol/own-text.ts';
 import { publishedTexts } from '../state/published-texts.ts';
 import { call } from '../state/worker-client.ts';
 

@@ -1,5 +1,6 @@
 /** Packs a project as a ZIP file with one folder. */
 import { strToU8, type Zippable, zipSync } from 'fflate';
+import { holdsCredential } from '../../lib/credential-names.ts';
 import type { ProjectExport } from '../../protocol/project-plan.ts';
 
 /** The system whose file modes an entry has. */
@@ -14,3 +15,7 @@ export function zipProject({ name, files }: ProjectExport): Uint8Array<ArrayBuff
   }
   return zipSync(entries) as Uint8Array<ArrayBuffer>;
 }
+
+/** The file is the user's own copy, so it holds everything, and they are told what to keep out of a repository. */
+export const credentialFilesIn = ({ files }: ProjectExport): string[] =>
+  Object.keys(files).filter((path) => holdsCredential(path, files[path]!));

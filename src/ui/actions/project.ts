@@ -95,11 +95,13 @@ export async function exportedProject(): Promise<ProjectExport> {
 
 export async function downloadProject(): Promise<void> {
   try {
-    const [project, { zipProject }] = await Promise.all([
+    const [project, { credentialFilesIn, zipProject }] = await Promise.all([
       exportedProject(),
       retrying(() => import('./project-zip.ts')),
     ]);
     downloadBlob(`${project.name}.zip`, new Blob([zipProject(project)], { type: 'application/zip' }));
+    const [name, files] = [`${project.name}.zip`, credentialFilesIn(project).join(', ')];
+    setStatus(files ? t`Saved as ${name}. It holds credentials, in ${files}.` : t`Saved as ${name}.`);
   } catch (error) {
     setStatus((error as Error).message);
   }

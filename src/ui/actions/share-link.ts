@@ -2,8 +2,8 @@
 
 import { parseJson } from '../../lib/parse-json.ts';
 import { fieldsOf } from '../../protocol/fields-of.ts';
-import type { KeptValues, SharedItem } from '../../protocol/import.ts';
-import type { SessionSource, SharedScreen } from '../../protocol/worker-messages.ts';
+import type { KeptValues, SharedItem } from '../../protocol/own-text.ts';
+import type { PageCall, SessionSource, SharedScreen } from '../../protocol/worker-messages.ts';
 import { activityReady, useActivity } from '../state/activity/activity.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { compare, sharedComparison } from '../state/comparison.ts';
@@ -25,7 +25,10 @@ export const MAX_LINK_LENGTH = 16_000;
 export type SharedSession = { link: string } | { file: string };
 
 interface SheetSharing {
-  add(shared: Shared, included: string[] | null): Promise<Shared>;
+  /** Returns the user's own part of the open sheet. */
+  ownPart(): Promise<unknown>;
+  /** `masked` is that part as it may leave. */
+  add(shared: Shared, masked: unknown): Promise<Shared>;
   open(session: SharedSession, sheet: unknown): Promise<boolean>;
 }
 
@@ -50,7 +53,7 @@ export function startSharing(): void {
     // `cancelled` is the link, file or autosave whose opening the user has cancelled.
     const source = cancelled && canReopenAlone(cancelled) ? cancelled : null;
     reportOpened({
-      replay: replay?.match === 'different' || replay?.match === 'unverified' || replay?.withheld ? replay : null,
+      replay: replay?.match === 'different' || replay?.match === 'unverified' || replay?.omitted ? replay : null,
       rescuedFiles: rescued,
       cancelled: cancelled ? { source } : null,
       keptCluster: keepsCluster ? useCluster.getState().sessionNumber : null,
@@ -127,61 +130,71 @@ export interface Shared {
   file: string;
   at: number;
   hash: string;
-  /** Present if the cluster has private values. */
+  /** Present if the cluster has text of the user's own. */
   contents?: SharedItem[];
-  /** The names of the private values without which the cluster behaves differently. */
-  needed?: string[];
-  /** The values in the user's own lab sheet, which leaves with the cluster. */
-  written?: SharedItem[];
 }
 
 export interface ShareOptions {
-  privateValues?: boolean | 'needed';
-  /** The names of further values that may leave, as `contents` has them. */
+  privateValues?: boolean;
+  /** The names of the texts that leave, as `contents` has them. */
   include?: readonly string[];
 }
 
 /** Its result may end up in a log, so the list has no texts. */
-export type ScriptShared = Omit<Shared, 'contents' | 'written'> & { contents?: Omit<SharedItem, 'id' | 'text'>[] };
+export type ScriptShared = Omit<Shared, 'contents'> & { contents?: Pick<SharedItem, 'kind' | 'name' | 'is'>[] };
+
+const scriptsName = ({ name, isEarlier }: SharedItem): string => (isEarlier ? `${name}~` : name);
+
+/** A file may be named without its folders. */
+const isCalled = (item: SharedItem, wanted: string): boolean =>
+  scriptsName(item) === wanted || (item.kind === 'file' && scriptsName(item).endsWith(`/${wanted}`));
 
 /** Shares for a script, which gets what it asks for, whatever was chosen in the dialog. */
-export async function shareForScript({ privateValues, include = [] }: ShareOptions = {}): Promise<ScriptShared> {
-  let shared = await shareCurrentState(privateValues === 'needed' ? privateValues : privateValues === true);
-  if (include.length > 0 && privateValues !== true) {
-    const items = shared.contents ?? [];
-    const unknown = include.find((wanted) => !items.some(({ name }) => name === wanted));
-    if (unknown !== undefined) throw new Error(`share: no private value has the name ${unknown}`);
-    shared = await shareCurrentState(
-      items.flatMap(({ id, name, is }) => (is === 'kept' || include.includes(name) ? id : [])),
-    );
-  }
-  const { contents, written: _written, ...rest } = shared;
-  return { ...rest, ...(contents && { contents: contents.map(({ id: _id, text: _text, ...item }) => item) }) };
+export async function shareForScript({
+  privateValues = false,
+  include = [],
+}: ShareOptions = {}): Promise<ScriptShared> {
+  if (typeof privateValues !== 'boolean')
+    throw new Error('share: privateValues must be true or false. Name single texts with include.');
+  const items = include.length > 0 ? await listSharedTexts() : [];
+  const unknown = include.find((wanted) => !items.some((item) => isCalled(item, wanted)));
+  if (unknown !== undefined) throw new Error(`share: none of your texts has the name ${unknown}`);
+  const ids = items.flatMap((item) => (include.some((wanted) => isCalled(item, wanted)) ? item.id : []));
+  const { contents, ...rest } = await shareCurrentState(privateValues || ids);
+  return {
+    ...rest,
+    ...(contents && { contents: contents.map((item) => ({ kind: item.kind, name: scriptsName(item), is: item.is })) }),
+  };
 }
 
-/** Exports the state that is shown. Placeholders replace private values, unless they are asked for. */
-export async function shareCurrentState(privateValues: KeptValues = false): Promise<Shared> {
-  const { view } = useCluster.getState();
-  const { link, file, at, hash, contents, needed } = await call({
-    call: 'share',
-    view,
+/** Describes the state that is shown to the worker. */
+export async function leavingState(privateValues: KeptValues | undefined): Promise<Omit<PageCall<'share'>, 'call'>> {
+  return {
+    view: useCluster.getState().view,
     marks: exportBookmarks(),
     privateValues,
     published: publishedTexts(),
-    screen: { whatIf: shownInquiry(), compared: await sharedComparison(privateValues) },
-  });
+    beside: await sheets?.ownPart(),
+    screen: { whatIf: shownInquiry() },
+  };
+}
+
+/** Lists the user's own text in the state that is shown, as it would leave with these ticks. */
+export async function listSharedTexts(ticks?: string[]): Promise<SharedItem[]> {
+  return (await call({ call: 'list-texts', ...(await leavingState(ticks)) })).contents;
+}
+
+/** Exports the state that is shown, with only that text of the user's which is asked for. */
+export async function shareCurrentState(privateValues: KeptValues = false): Promise<Shared> {
+  const state = await leavingState(privateValues);
+  const screen = { ...state.screen, compared: await sharedComparison(privateValues) };
+  const { link, file, at, hash, contents, beside } = await call({ call: 'share', ...state, screen });
   const shared = {
     address: withLayerChoices(urlWithSession(link, location.href)),
     file,
     at,
     hash,
     ...(contents && { contents }),
-    ...(needed && { needed }),
   };
-  return (
-    sheets?.add(
-      shared,
-      privateValues === true ? null : (contents ?? []).flatMap(({ id, is }) => (is === 'kept' ? id : [])),
-    ) ?? shared
-  );
+  return sheets?.add(shared, beside) ?? shared;
 }

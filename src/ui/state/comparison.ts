@@ -8,7 +8,7 @@
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { ObjectRef } from '../../protocol/events.ts';
-import type { KeptValues } from '../../protocol/import.ts';
+import type { KeptValues } from '../../protocol/own-text.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Compared, CompareWith } from '../../protocol/worker-messages.ts';
 import { unlessAborted } from './abortable.ts';

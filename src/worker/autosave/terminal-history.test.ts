@@ -44,8 +44,7 @@ test('a reload does not bring back what `history -c` or a leading space has kept
 test('a shared file has typed lines only if everything is shared', async () => {
   const tab = await afterTyping(new Disk(), 'true sesame');
   const share = { call: 'share', view: 'cluster' } as const;
-  for (const privateValues of [false, 'needed'] as const)
-    expect((await tab.call({ ...share, privateValues })).file).not.toContain('sesame');
+  expect((await tab.call(share)).file).not.toContain('sesame');
   expect(JSON.stringify(await tab.call({ call: 'mask', value: null, as: 'recording' }))).not.toContain('sesame');
   expect((await tab.call({ ...share, privateValues: true })).file).toContain('true sesame');
 });

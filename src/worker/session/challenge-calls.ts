@@ -7,18 +7,19 @@ import { cached } from '../../lib/cached.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
 import type { SessionPlatform } from '../platform.ts';
-import { maskRecording, reviewRecording } from '../sharing/masked-recording.ts';
+import { reviewRecording } from '../sharing/masked-recording.ts';
 import type { Handler } from './session-context.ts';
+
+export { listRecording } from '../sharing/masked-recording.ts';
 
 const byPlatform = new WeakMap<SessionPlatform, Challenges>();
 
 const challengesOf = (platform: SessionPlatform): Challenges =>
   cached(byPlatform, platform, () => new Challenges(platform));
 
-export const record: Handler<'record-challenge'> = async ({ current, exclusive, platform }, call) => {
-  const recording = await exclusive(() => recordChallenge(current().loaded, call.hints, call.metAt));
-  return recording ? maskRecording(recording, call, challengesOf(platform)) : { recording };
-};
+export const record: Handler<'record-challenge'> = async ({ current, exclusive }, { hints, metAt }) => ({
+  recording: await exclusive(() => recordChallenge(current().loaded, hints, metAt)),
+});
 
 export const review: Handler<'review-recording'> = ({ platform }, call) =>
   reviewRecording(call, challengesOf(platform));

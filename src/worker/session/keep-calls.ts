@@ -5,44 +5,38 @@ import { replayChapters } from '../../course/keep/replay-chapters.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Lecture } from '../../protocol/kept-lecture.ts';
 import { createYield } from '../../sandbox/copy/trial.ts';
-import { saveSession } from '../../sandbox/saved/saved-branches.ts';
 import { restoreWorld, type World } from '../../sandbox/simulation/world.ts';
-import { maskSession } from '../sharing/exits.ts';
-import { aftermathOf } from '../sharing/needed-replays.ts';
+import { AFTERMATH } from '../sharing/recipients-cluster.ts';
+import { isChosenForLesson, lectureWork } from '../sharing/share.ts';
 import { unlessCancelled } from './playtest-calls.ts';
 import type { Handler } from './session-context.ts';
 
-export const read: Handler<'read-lecture'> = async (context, { run, ...privacy }) => {
+export const read: Handler<'read-lecture'> = async (context, { run, privateValues = false, published }) => {
   const { platform } = context;
   const { loaded } = context.current();
-  const { travel, start, files } = loaded;
-  const { id, recording } = travel.branch;
-  if (!recording.complete) throw new CallError(t`this cluster's history is too long to share`);
+  const { recording, world: end } = loaded.travel.branch;
   if (recording.isGraded) throw new CallError(t`A graded exercise cannot be kept as a lesson.`);
-  // The whole branch is kept, wherever the playhead is.
-  const { branches: _branches, branch: _branch, ...saved } = saveSession(start, travel.forComparison(id)!);
-  const whole = { ...saved, files };
-  const atEnd = travel.branch.world.checkpoint();
+  const { whole, texts, masked } = lectureWork(loaded, published);
+  const withheld = texts.items(privateValues).filter(({ is }) => is === 'replaced');
+  const [isWhole, lacksText] = [withheld.length === 0, withheld.some(isChosenForLesson)];
+  const copy = privateValues === true ? whole : masked(privateValues);
+  const atEnd = end.checkpoint();
   const lecture = await unlessCancelled(run, async (isCancelled): Promise<Lecture> => {
     await platform.loadPrograms?.();
     const yieldIfDue = createYield(platform, isCancelled);
-    // Reading replays the masked copy anyway. Only if that strays from the class are the values that it needs looked for.
-    const { session: copy, ...quick } = await maskSession(loaded, whole, { ...privacy, findsNeeded: false }, platform);
-    if (!quick.needed) {
-      const { lecture, world } = await readLecture(copy, copy, platform, yieldIfDue);
-      if (!quick.contents || goesOnAlike(world, restoreWorld(atEnd))) return { ...lecture, ...quick };
-    }
-    const { session, ...lists } = await maskSession(loaded, whole, privacy, platform);
-    const played = lists.contents?.some(({ is, isNeeded }) => isNeeded && is === 'replaced') ? whole : session;
-    return { ...(await readLecture(session, played, platform, yieldIfDue)).lecture, ...lists };
+    const { lecture, world } = await readLecture(copy, copy, platform, yieldIfDue);
+    if (isWhole) return lecture;
+    const isAlike = goesOnAlike(world, restoreWorld(atEnd));
+    return { ...(isAlike ? lecture : (await readLecture(copy, whole, platform, yieldIfDue)).lecture), lacksText };
   });
   return { lecture };
 };
 
 /** `replayed` may be ahead. Both are changed. */
 function goesOnAlike(replayed: World, original: World): boolean {
-  original.advance(replayed.now);
-  return aftermathOf(replayed) === aftermathOf(original);
+  const until = replayed.now + (replayed.isLarge ? 0 : AFTERMATH);
+  for (const world of [replayed, original]) world.advance(until);
+  return replayed.eventHash === original.eventHash;
 }
 
 export const replay: Handler<'replay-lecture'> = async ({ platform }, { run, plan }) => ({

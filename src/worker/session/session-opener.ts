@@ -92,8 +92,8 @@ async function openShared(context: SessionContext, from: SharedSource): Promise<
     // Only an exact replay numbers its requests as they were saved.
     if (opened.report.match === 'exact') await followSaved(context, moment.followed);
     const marks = delayBookmarks(bookmarksOf(moment), opened.delay);
-    const { whatIf, compared, withheld } = moment;
-    const report = { ...opened.report, ...(withheld && { withheld }) };
+    const { whatIf, compared, omitted } = moment;
+    const report = { ...opened.report, ...(omitted && { omitted }) };
     const screen = (whatIf || compared) && { screen: { whatIf, compared } };
     return { failure: null, view: moment[SAVED_VIEW_KEY] ?? null, hash, marks, ...screen, replay: report };
   } catch (error) {

@@ -37,7 +37,6 @@ import { Pacer } from '../playback/pacer.ts';
 import { PageView } from '../playback/page-view.ts';
 import { Playback } from '../playback/playback.ts';
 import { stepBeat } from '../playback/step-beat.ts';
-import { listValues, mask, share } from '../sharing/share.ts';
 import { ClusterFormer } from './cluster-former.ts';
 import { alignSides, syncFollower } from './comparison.ts';
 import { followRequest } from './follow-request.ts';
@@ -66,6 +65,9 @@ const loadWorkspaceCalls = () => requiredCode(() => import('./workspace-calls.ts
 const loadTerminalHelp = () => requiredCode(() => import('./terminal-help-calls.ts'));
 const loadRoutes = () => requiredCode(() => import('../../stacks/clients/proxied-routes.ts'));
 const loadPlaytests = () => requiredCode(() => import('./playtest-calls.ts'));
+const loadSharing = () => requiredCode(() => import('../sharing/share.ts'));
+const loadMasking = () => requiredCode(() => import('../sharing/exits.ts'));
+const loadComparing = () => requiredCode(() => import('./share-calls.ts'));
 const loadKeeping = () => requiredCode(() => import('./keep-calls.ts'));
 const loadRecording = () => requiredCode(() => import('./recording-calls.ts'));
 const loadChallenges = () => requiredCode(() => import('./challenge-calls.ts'));
@@ -442,6 +444,7 @@ export class Session {
       }),
     'prepare-challenge': async (call) => (await loadChallenges()).prepare(this.#context, call),
     'review-recording': async (call) => (await loadChallenges()).review(this.#context, call),
+    'list-recording': async (call) => (await loadChallenges()).listRecording(call),
     'record-challenge': async (call) => (await loadChallenges()).record(this.#context, call),
     'replay-challenge': async (call) => (await loadChallenges()).replay(this.#context, call),
     playtest: async (call) => (await loadPlaytests()).play(this.#context, call),
@@ -492,9 +495,10 @@ export class Session {
       };
       return { deployment: await this.#exclusive(() => deployStack(this.#context, call, reload)) };
     },
-    share: (call) => share(this.#loaded, call, this.#platform, this.#current.followed?.place),
-    'list-values': ({ value }) => listValues(value),
-    mask: (call) => mask(this.#loaded, call),
+    share: async (call) => (await loadSharing()).share(this.#loaded, call, this.#current.followed?.place),
+    'list-texts': async (call) => (await loadSharing()).listTexts(this.#loaded, call, this.#current.followed?.place),
+    'compare-shared': async (call) => (await loadComparing()).compare(this.#context, call),
+    mask: async (call) => (await loadMasking()).maskForExport(this.#loaded, call),
     open: (call) => {
       this.#failureTest.stop();
       this.#context.replays.cancelOpening();

@@ -13,7 +13,7 @@ import { create, leaks, open, share } from '../../testing/fixtures/leaks.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-test('the typed commands of a What if question leave neither by its link nor by its picture', async () => {
+test('the typed commands of a What if question leave by its link or its picture only if they are chosen', async () => {
   const { port } = await open();
   const values = ['Zq64abc1', 'qwxzbcdf', 'Vq7abc92'];
   const commands = `docker service update --env-add A=${values[0]} --env-add DB_PASSWORD=${values[1]} web`;
@@ -23,7 +23,14 @@ test('the typed commands of a What if question leave neither by its link nor by 
   const echoes = ['Time without a leader', commands, ...action];
   const { value } = await port.call<'mask'>({ call: 'mask', value: { whatIf, echoes }, as: 'work' });
   expect(leaks([file, value], values)).toEqual([]);
-  expect(JSON.parse(file).whatIf.commands).toMatch(/^docker service update --env-add A=\S+ .* web$/);
+  expect(JSON.parse(file).whatIf).toBeUndefined();
+  const { contents } = await port.call<'list-texts'>({ ...share, call: 'list-texts', screen: { whatIf } });
+  const chosen = await port.call<'share'>({
+    ...share,
+    screen: { whatIf },
+    privateValues: contents.map(({ id }) => id),
+  });
+  expect(JSON.parse(chosen.file).whatIf).toEqual(whatIf);
   expect(value).toMatchObject({ echoes: { 0: echoes[0] } });
 });
 
@@ -43,11 +50,8 @@ test('the reported cases leave neither by Share nor by watch', async () => {
 test('work with only names and built-in values is shared as it is', async () => {
   const { port, swarm } = await open();
   await swarm.run('node1', "docker service create -d --name my_web --health-cmd 'curl -f localhost' nginx");
-  await swarm.run('node1', 'docker node update --label-add zone=eu-west-1a node1');
-  await swarm.run(
-    'node1',
-    'docker service create -d -e API=my_web:80 --constraint node.labels.zone==eu-west-1a acme/api:7',
-  );
+  await swarm.run('node1', 'docker node update --label-add zone=east node1');
+  await swarm.run('node1', 'docker service create -d --constraint node.labels.zone==east acme/api:7');
   const { file, contents } = await port.call<'share'>(share);
   const everything = JSON.parse((await port.call<'share'>({ ...share, privateValues: true })).file);
   expect([JSON.parse(file), contents]).toEqual([withoutNotes(everything), undefined]);
@@ -58,22 +62,6 @@ const DEPENDENT = create(
   '--name app -e OTHER=Zq64abc1 -e MODE=Vq7needed',
   "sh -c 'echo $MODE | grep -q ^V && sleep 9999'",
 );
-
-test('names a value without which the cluster behaves differently, and keeps it only if asked', async () => {
-  const { port, swarm } = await open();
-  await swarm.run('node1', DEPENDENT);
-  const masked = await port.call<'share'>(share);
-  expect([masked.needed, leaks(masked.file, ['Vq7needed', 'Zq64abc1'])]).toEqual([['app', 'MODE'], []]);
-  expect(masked.contents!.map(({ text, isNeeded }) => [text, isNeeded])).toEqual([
-    ['echo $MODE | grep -q ^V && sleep 9999', true],
-    ['Vq7needed', true],
-    ['Zq64abc1', false],
-  ]);
-  const chosen = await port.call<'share'>({ ...share, privateValues: [masked.contents![2]!.id] });
-  expect([chosen.file.includes('Vq7needed'), chosen.file.includes('Zq64abc1')]).toEqual([false, true]);
-  const { file } = await port.call<'share'>({ ...share, privateValues: 'needed' });
-  expect([file.includes('Vq7needed'), file.includes('Zq64abc1')]).toEqual([true, false]);
-});
 
 const challenge: Challenge = {
   start: scenarioNamed('1+0')!,
@@ -86,37 +74,48 @@ const challenge: Challenge = {
   hints: 0,
 };
 
-test('a result has no private value, and earns the same', async () => {
+async function recorded(command: string) {
   const student = await new Student(challenge).begin(1);
-  await student.play(
-    [`node1: ${create('--name app -e A_PASSWORD=Zq64abc1 -e B_PASSWORD=Kurs2031x')}`, 'wait 10'].map(parseMove),
+  await student.play([`node1: ${command}`, 'wait 8'].map(parseMove));
+  const review = { recording: (await student.call({ call: 'record-challenge', hints: 0 })).recording, challenge };
+  const { contents } = await student.call({ call: 'list-recording', ...review });
+  const handIn = (privateValues: string[], recording = review.recording) =>
+    student.call({ call: 'review-recording', ...review, recording, privateValues });
+  return { student, contents, handIn, whole: review.recording };
+}
+
+test("a result holds none of the student's unticked text, and earns the same", async () => {
+  const { student, contents, handIn } = await recorded(
+    create('--name app -e A_PASSWORD=Zq64abc1 -e B_PASSWORD=Kurs2031x'),
   );
-  const recording = await student.record();
+  expect(contents.map(({ kind, beginsTicked }) => [kind, beginsTicked])).toEqual([
+    ['line', true],
+    ['argument', true],
+    ['variable', false],
+  ]);
+  const { recording } = await handIn(contents.flatMap(({ id, beginsTicked }) => (beginsTicked ? id : [])));
   const session = JSON.stringify(await decodeLink(recording.link));
-  expect([session.includes('Zq64abc1'), session.includes('Kurs2031x')]).toEqual([false, true]);
+  expect([session.includes('Zq64abc1'), session.includes('Kurs2031x'), session.includes('unaccepted')]).toEqual([
+    false,
+    true,
+    false,
+  ]);
   expect(await student.replay(recording)).toMatchObject({ isSolved: true, match: 'exact', hints: 0 });
 });
 
-test('a result keeps the values that its grade needs, until the student takes one out', async () => {
-  const student = await new Student(challenge).begin(1);
-  await student.play([`node1: ${DEPENDENT}`, 'wait 10'].map(parseMove));
-  const { recording } = await student.call({ call: 'record-challenge', hints: 0, challenge });
-  expect(JSON.stringify(await decodeLink(recording!.link))).not.toContain('Zq64abc1');
-  expect(await student.replay(recording!)).toMatchObject({ isSolved: true, match: 'exact' });
-  const review = { call: 'review-recording', recording: recording!, challenge } as const;
-  const { contents } = await student.call({ ...review, withheld: [] });
-  expect(contents.map(({ name }) => name)).toEqual(['MODE', 'app']);
-  const without = await student.call({ ...review, withheld: [contents[0]!.id] });
+test('a result without the text that its grade needs says so, and does not look edited', async () => {
+  const { student, contents, handIn, whole } = await recorded(DEPENDENT);
+  const ids = (isKept) => contents.filter(isKept).map(({ id }) => id);
+  const enough = await handIn(ids(({ name }) => name !== 'OTHER'));
+  expect(JSON.stringify(await decodeLink(enough.recording.link))).not.toContain('Zq64abc1');
+  expect([enough.isLost, enough.recording.lacksValues]).toEqual([false, undefined]);
+  const without = await handIn(ids(({ beginsTicked }) => beginsTicked));
   expect(JSON.stringify(await decodeLink(without.recording.link))).not.toContain('Vq7needed');
-  expect(without).toMatchObject({ isSolved: false, recording: { lacksValues: true } });
-  const { seed } = await student.replay(recording!);
+  expect(without).toMatchObject({ isLost: true, recording: { lacksValues: true } });
+  const { seed } = await student.replay(whole);
   expect(await student.replay(without.recording)).toMatchObject({ isSolved: false, match: 'exact', hints: 0, seed });
 
-  const edited = await encodeLink({ ...(await decodeLink(recording!.link)), hash: '0' });
-  const forged = await student.call({
-    ...review,
-    recording: { ...recording!, link: edited },
-    withheld: [contents[0]!.id],
-  });
+  const edited = await encodeLink({ ...(await decodeLink(whole.link)), hash: '0' });
+  const forged = await handIn([], { ...whole, link: edited });
   expect(await student.replay(forged.recording)).toMatchObject({ match: 'altered' });
 });

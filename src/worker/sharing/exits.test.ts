@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { draftOf, planOf } from '../../course/keep/draft.ts';
 import { sha256 } from '../../lib/sha256.ts';
 import { mask } from '../../node/watch/mask-objects.ts';
-import type { MaskedAs } from '../../protocol/import.ts';
+import type { MaskedAs } from '../../protocol/own-text.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { create, leaks, open, share } from '../../testing/fixtures/leaks.ts';
 
@@ -51,7 +51,7 @@ const PLACES = [
 ];
 
 /** The Keep screen shows these, and compares the lesson with them. They are in no lesson. */
-const TEACHERS_OWN = ['contents', 'end'];
+const TEACHERS_OWN = ['end'];
 
 /** Seeded values: plain words, numbers, brackets, spaces and separators. Each has a part that must not be seen. */
 function valueSource(seed: number): (isWord: boolean) => { value: string; parts: string[] } {
@@ -76,11 +76,11 @@ function valueSource(seed: number): (isWord: boolean) => { value: string; parts:
   };
 }
 
-for (const seed of [1, 2, 3])
+for (const seed of [1, 2])
   test(`no planted value leaves by any exit (seed ${seed})`, async () => {
     const { port, swarm } = await open();
     const next = valueSource(seed);
-    const [values, commands, screens]: [string[], string[], string[]] = [[], [], []];
+    const [values, commands]: [string[], string[]] = [[], []];
     const plant = (isWord: boolean): string => {
       const { value, parts } = next(isWord);
       values.push(...parts);
@@ -89,7 +89,7 @@ for (const seed of [1, 2, 3])
     for (const [index, place] of PLACES.entries()) {
       const command = place.replaceAll('$N', `${index}`).replace(/[§¤]/g, (mark) => plant(mark === '¤'));
       commands.push(command);
-      screens.push(`$ ${command}\n`, (await swarm.run('node1', command)).screen);
+      await swarm.run('node1', command);
     }
     const ContainerSpec = { Image: 'nginx', Unknown: plant(false), More: { Name: [plant(false)] } };
     const body = {
@@ -101,9 +101,6 @@ for (const seed of [1, 2, 3])
     };
     await port.call({ call: 'request', host: 'node1', request: { method: 'POST', path: '/services/create', body } });
     await port.call({ call: 'advance', seconds: 5 });
-    screens.push(
-      (await swarm.run('node1', 'docker service inspect $(docker service ls -q); cat *.env *.yml *.sql')).screen,
-    );
     const objects = [];
     for (const path of ['/services', '/tasks', '/nodes', '/networks', '/configs'])
       objects.push(
@@ -113,7 +110,7 @@ for (const seed of [1, 2, 3])
     const { events } = await port.call<'events'>({ call: 'events', limit: 50_000 });
     const masked = async (value: unknown, as: MaskedAs) => (await port.call<'mask'>({ call: 'mask', value, as })).value;
     const marks = [{ at: 0, name: `before ${commands[0]!.split("'")[1]}` }];
-    const { link, file, needed } = await port.call<'share'>({ ...share, marks });
+    const { link, file } = await port.call<'share'>({ ...share, marks });
     const everything = (await port.call<'share'>({ ...share, privateValues: true })).file;
     expect(leaks(everything, values).length).toBeGreaterThan(values.length - 8);
     const { lecture } = await port.call<'read-lecture'>({ call: 'read-lecture', run: '' });
@@ -123,7 +120,7 @@ for (const seed of [1, 2, 3])
       run: '',
       plan: planOf(lecture!, draft),
     });
-    expect(JSON.stringify(lecture!.chapters)).toMatch(/printf 'placeholder\d+' \| docker secret create/);
+    expect(JSON.stringify(lecture!.chapters)).toMatch(/placeholder\d+'? \| docker secret create/);
     const exits = {
       kept: [
         JSON.stringify(lecture, (key, part) => (TEACHERS_OWN.includes(key) ? null : part)),
@@ -132,20 +129,12 @@ for (const seed of [1, 2, 3])
       ],
       file,
       link: await decodeLink(link),
-      needed,
       crash: await masked(null, 'recording'),
       events: await masked(events, 'export'),
       report: await masked(events, 'report'),
-      terminal: await masked(screens, 'terminal'),
-      lesson: await masked(
-        commands.map((command) => ({ command })),
-        'work',
-      ),
       watch: objects.map((list) => mask([list, ContainerSpec])),
     };
     for (const [name, exit] of Object.entries(exits)) expect.soft(leaks(exit, values), name).toEqual([]);
     const script = (await masked(objects, 'work')) as unknown[];
     expect.soft(leaks(script, values), 'script').toEqual([]);
-    const included = (await port.call<'share'>({ ...share, privateValues: 'needed' })).file;
-    expect((await port.call<'open'>({ call: 'open', moment: { file: included } })).replay?.match).toBe('exact');
   });

@@ -1,76 +1,53 @@
-/** Masks a student's recording of a challenge, which leaves in their result. Only the student's choice lowers the grade. */
+/** Takes the withheld text out of a student's recording of a challenge, which leaves in their result. */
 import type { Challenges } from '../../course/challenges/challenges.ts';
 import { recordingFrom } from '../../course/challenges/record-challenge.ts';
 import type { Challenge } from '../../course/grading/challenge.ts';
-import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
+import type { ChallengeRecording } from '../../protocol/challenge.ts';
 import type { AnswerOf, PageCall } from '../../protocol/worker-messages.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
-import { Placeholders } from '../../stacks/masking/masks.ts';
-import { idOf, itemsOf, valuesOf } from './masked-work.ts';
-import { neededValues } from './needed-values.ts';
+import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
+import { OwnTexts } from './own-texts.ts';
 
-export async function maskRecording(
-  whole: ChallengeRecording,
-  call: PageCall<'record-challenge'>,
-  challenges: Challenges,
-): Promise<AnswerOf<'record-challenge'>> {
-  const challenge = call.challenge as Challenge | undefined;
-  const session = await decodeLink(whole.link);
-  const moment = challenge?.moment && (await decodeLink(challenge.moment));
-  const values = valuesOf(session, [call.published, challenge, moment, session.start]);
-  const listed = values.listedIn(session);
-  if (values.found.size === 0) return { recording: whole };
-  const standIn = new Placeholders().for(values);
-  const keeping = async (included: ReadonlySet<string>): Promise<ChallengeRecording> => ({
-    ...whole,
-    link: await encodeLink(values.mask(session, standIn, included)),
-  });
-  const masked = await keeping(new Set());
-  if (!challenge) return { recording: masked };
+type Review = Pick<PageCall<'review-recording'>, 'recording' | 'challenge' | 'published'>;
 
-  const first = await challenges.replay(challenge, masked);
-  if (typeof first !== 'string' && first.isSolved && first.match === 'exact') return { recording: masked };
-  const earned = await challenges.replay(challenge, whole);
-  if (isAsGood(first, earned)) return { recording: masked };
-  const needed = await neededValues(listed, async (included) =>
-    isAsGood(await challenges.replay(challenge, await keeping(included)), earned),
-  );
-  return { recording: await keeping(new Set(needed)) };
+async function read({ recording, challenge, published }: Review): Promise<[SavedSession, OwnTexts]> {
+  const session = await decodeLink(recording.link);
+  const moment = (challenge as Challenge | undefined)?.moment;
+  const teachers = [published, challenge, moment && (await decodeLink(moment)), session.start];
+  return [session, new OwnTexts(session, { published: teachers })];
 }
 
-/** Lists the private values that a stored recording holds because its grade needs them, and takes out those `withheld`. */
+export async function listRecording(call: PageCall<'list-recording'>): Promise<AnswerOf<'list-recording'>> {
+  return { contents: (await read(call))[1].items(call.privateValues) };
+}
+
 export async function reviewRecording(
-  { recording, published, withheld, ...call }: PageCall<'review-recording'>,
+  call: PageCall<'review-recording'>,
   challenges: Challenges,
 ): Promise<AnswerOf<'review-recording'>> {
-  const session = await decodeLink(recording.link);
-  const challenge = call.challenge as Challenge;
-  const { moment } = challenge;
-  const values = valuesOf(session, [published, challenge, moment && (await decodeLink(moment)), session.start]);
-  const listed = values.listedIn(session);
-  const included = new Set(listed.filter((value) => !withheld.includes(idOf(value))));
-  const contents = itemsOf(values, listed, listed, included);
-  if (included.size === listed.length) return { recording, contents };
-  const masked = values.mask(session, new Placeholders().for(values), included);
-  // The new recording below must replay by itself, without decisions that are imposed on it.
-  const link = await encodeLink({ ...masked, outcome: masked.outcome && { ...masked.outcome, decisions: {} } });
-  let lacking = { ...recording, link };
-  let replay = await challenges.replay(challenge, lacking, { withSession: true });
+  const { recording, privateValues = false } = call;
+  const challenge = call.challenge as Challenge | undefined;
+  const [session, texts] = await read(call);
+  const masked = texts.mask(session, privateValues);
+  const withRun = async (run: SavedSession): Promise<ChallengeRecording> => ({
+    ...recording,
+    link: await encodeLink(run),
+  });
+  let lacking = await withRun(masked);
+  if (!challenge || texts.items(privateValues).every(({ is }) => is === 'kept')) return { recording: lacking };
   const earned = await challenges.replay(challenge, recording);
-  // The run goes differently with placeholders. It is recorded as it goes now, or else it would look edited.
-  const hints = typeof earned !== 'string' && earned.match === 'exact' ? earned.hints : null;
-  if (typeof replay !== 'string' && replay.match === 'altered' && hints !== null) {
-    lacking = await recordingFrom(JSON.parse(replay.session!), hints, recording.metAt);
+  if (typeof earned === 'string') return { recording: lacking };
+  let replay = await challenges.replay(challenge, lacking);
+  // The run goes differently without the text. It is recorded as it goes now, or else it would look edited.
+  if (typeof replay !== 'string' && replay.match === 'altered' && earned.match === 'exact' && earned.hints !== null) {
+    // The new recording must replay by itself, without decisions that are imposed on it.
+    const unsteered = await withRun({ ...masked, outcome: masked.outcome && { ...masked.outcome, decisions: {} } });
+    const played = await challenges.replay(challenge, unsteered, { withSession: true });
+    if (typeof played !== 'string')
+      lacking = await recordingFrom(JSON.parse(played.session!), earned.hints, recording.metAt);
     replay = await challenges.replay(challenge, lacking);
   }
-  const isSolved = typeof replay !== 'string' && replay.isSolved;
-  return { recording: { ...lacking, lacksValues: true }, contents, isSolved };
-}
-
-function isAsGood(replay: ChallengeReplay | string, earned: ChallengeReplay | string): boolean {
-  if (typeof earned === 'string') return true;
-  if (typeof replay === 'string' || replay.match !== earned.match || (earned.isSolved && !replay.isSolved))
-    return false;
-  return earned.goals.every(({ isMet }, index) => !isMet || replay.goals[index]!.isMet);
+  const isLost = earned.isSolved && (typeof replay === 'string' || !replay.isSolved);
+  return { recording: { ...lacking, ...(isLost && { lacksValues: true }) }, isLost };
 }

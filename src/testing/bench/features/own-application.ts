@@ -30,6 +30,7 @@ async function* timesOf(size: number): AsyncGenerator<[string, number]> {
   const stack = await CheckedStack.open('my-app', filesOf(size), `${imports} && ${scale}`, 'true');
   const { swarm } = stack;
   let link = '';
+  let ticked: string[] = [];
   const works = {
     'Build and push': () => stack.run(BUILD_NOTES),
     async 'Deploy, until the tasks run'() {
@@ -41,7 +42,13 @@ async function* timesOf(size: number): AsyncGenerator<[string, number]> {
     'A join': () => stack.run(`${PSQL} -c '${REPORT}'`),
     'Post notes': () => stack.run(`for i in $(seq ${20 * size}); do curl -fsS -d text=note$i node2:8080; done`),
     'The checklist': () => stack.check(),
-    Share: () => stack.port.call({ call: 'share', view: '' }),
+    async 'Share, until the dialog shows'() {
+      const { contents } = await stack.port.call<'list-texts'>({ call: 'list-texts', view: '' });
+      ticked = contents.flatMap(({ id, beginsTicked }) => (beginsTicked ? id : []));
+    },
+    'Share, the replay in the background': () =>
+      stack.port.call({ call: 'compare-shared', run: '', view: '', privateValues: ticked }),
+    'Share with the ticked text': () => stack.port.call({ call: 'share', view: '', privateValues: ticked }),
     async 'Share with all private values'() {
       ({ link } = await stack.port.call<'share'>({ call: 'share', view: '', privateValues: true }));
     },

@@ -6,12 +6,12 @@ import {
   beginKeeping,
   changeChapter,
   decideOnWords,
+  includeTexts,
   renameLesson,
-  setPrivateValues,
   undoEdit,
   useKeep,
 } from '../../../ui/features/keep/keep-state.ts';
-import { undecidedWordsVerdict, valuesInGoals } from '../../../ui/features/keep/missing-values.ts';
+import { undecidedWordsVerdict } from '../../../ui/features/keep/missing-values.ts';
 import { deleteUserLesson, useUserLessons } from '../../../ui/player/store/user-lessons.ts';
 import { useCluster } from '../../../ui/state/cluster-store.ts';
 import { saveKeepDraft, useKeepDraft } from '../../../ui/state/keep-draft.ts';
@@ -34,8 +34,17 @@ function written(): Promise<string> {
   return vi.waitUntil(() => source(), { timeout: 100_000 }) as Promise<string>;
 }
 
-function open(): Promise<string> {
-  beginKeeping(recapOf);
+const textIds = (isKept = ({ beginsTicked }) => beginsTicked): string[] =>
+  useKeep
+    .getState()
+    .texts.filter(isKept)
+    .map(({ id }) => id);
+
+/** The teacher takes the texts that begin ticked. */
+async function open(): Promise<string> {
+  await beginKeeping(recapOf);
+  expect(useKeep.getState()).toMatchObject({ isAsking: true, lecture: null });
+  includeTexts(textIds());
   return written();
 }
 
@@ -43,7 +52,7 @@ beforeEach(async () => {
   for (const { id } of useUserLessons.getState().lessons) deleteUserLesson(id);
   useCluster.setState(({ sessionNumber }) => ({ sessionNumber: sessionNumber + 1 }));
   teacher = await Teacher.at('1+1');
-  await teacher.type(`docker service create -d --name db -e POSTGRES_PASSWORD=${PASSWORD} -e PIN=7 postgres:16`, 20);
+  await teacher.type(`docker service create -d --name db -e POSTGRES_PASSWORD=${PASSWORD} -e PIN=77 postgres:16`, 20);
   await open();
 });
 
@@ -51,19 +60,19 @@ test('every text that the teacher types gets the placeholders of the commands', 
   renameLesson(`Week ${PASSWORD}`);
   changeChapter(0, {
     title: `Use ${PASSWORD}`,
-    words: `The database password is ${PASSWORD}. Set PIN=7 in week 7.`,
+    words: `The database password is ${PASSWORD}. Set PIN=77 in week 77.`,
     form: 'prediction',
     prediction: { question: `Who reads ${PASSWORD}?`, wrong: [`Nobody reads ${PASSWORD}`] },
   });
   const source = await written();
   const [, password, pin] = /POSTGRES_PASSWORD=(\w+) -e PIN=(\w+)/.exec(source)!;
   expect(source).not.toContain(PASSWORD);
-  expect(source).toContain(`The database password is ${password}. Set PIN=${pin} in week 7.`);
+  expect(source).toContain(`The database password is ${password}. Set PIN=${pin} in week 77.`);
   expect(stored()).toEqual([source]);
 
-  setPrivateValues(true);
+  includeTexts(textIds(() => true));
   expect(await written()).toContain(`The database password is ${PASSWORD}.`);
-  setPrivateValues(false);
+  includeTexts(textIds());
   expect(await written()).toBe(source);
   expect(stored()).toEqual([source]);
 });
@@ -91,14 +100,11 @@ test('a private value in the words awaits a decision, and may stay there without
   expect([await reload(), verdict()]).toEqual([source, null]);
 });
 
-test('the values that the goals of an exercise name are offered, and the goals then have them', async () => {
+test('the goals of an exercise ask for a value once it is included', async () => {
   changeChapter(0, { form: 'exercise' });
-  await written();
-  const named = () => valuesInGoals(useKeep.getState().lecture, useKeep.getState().replayed);
-  const pin = named().find(({ name }) => name === 'PIN')!;
-  setPrivateValues([pin.id]);
-  expect(await written()).toMatch(/say: .*PIN.*7/);
-  expect(named().find(({ id }) => id === pin.id)).toMatchObject({ is: 'kept' });
+  expect(await written()).toMatch(/say: .*PIN.*placeholder/);
+  includeTexts(textIds(({ name, beginsTicked }) => beginsTicked || name === 'PIN'));
+  expect(await written()).toMatch(/say: .*PIN.*77/);
 });
 
 test('the edits stay when the lecture goes on, and the earlier lesson is not overwritten', async () => {

@@ -87,8 +87,9 @@ export function reopenHomework(assignment: string): Promise<void> {
 export function startSharingSheets(): void {
   const load = () => retrying(() => import('../../player/sheet/shared-sheet.ts'));
   setSheetSharing({
-    add: async (shared, included) =>
-      useActivity.getState().activity.kind === 'sheet' ? (await load()).withSheet(shared, included) : shared,
+    ownPart: async () =>
+      useActivity.getState().activity.kind === 'sheet' ? (await load()).ownPartOfSheet() : undefined,
+    add: async (shared, masked) => (masked === undefined ? shared : (await load()).withSheet(shared, masked)),
     open: async (session, sheet) => (await load()).openSharedSheet(session, sheet),
   });
 }

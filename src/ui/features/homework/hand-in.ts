@@ -1,28 +1,30 @@
 /** Writes and downloads the result file that a student hands in for an assignment. */
 
+import type { Grade } from '../../../course/grading/grade.ts';
 import { writeResult } from '../../../course/grading/result.ts';
 import { slugOf } from '../../../lib/slug.ts';
-import type { SharedItem } from '../../../protocol/import.ts';
+import type { SharedItem } from '../../../protocol/own-text.ts';
 import { downloadText } from '../../components/download.ts';
 import { recordingsStored, recordUnsolved, replayAndSave } from '../../player/homework/graded-challenge.ts';
 import { isStepDecided, readableItems, resultIn } from '../../player/homework/homework-items.ts';
 import { type Homework, homeworkOf, useHomework } from '../../player/homework/homework-store.ts';
 import { assignedItem } from '../../player/play/homework-item.ts';
-import { reviewedItems } from './result-values.ts';
+import { reviewedItems, textsInResult } from './result-values.ts';
 
 export interface HandInResult {
   file: string;
   /** Why the unsolved challenges (graded exercises) could not be replayed first, or null if they were. */
   failure: string | null;
+  grade: Grade;
 }
 
 /**
- * Downloads the result as it stands, without the private values that the student has `withheld`. Resolves to null if
- * the assignment or its student has changed meanwhile, and to the values that it holds if they have not all been `seen`.
+ * Downloads the result as it stands, with the student's `included` texts. Without a choice, it resolves to their texts
+ * if there are any. Resolves to null if the assignment or its student has changed meanwhile.
  */
 export async function handIn(
   { assignment: { id: assignmentId }, ...student }: Homework,
-  { seen, withheld }: { seen: readonly SharedItem[]; withheld: string[] },
+  included: string[] | null,
 ): Promise<HandInResult | SharedItem[] | null> {
   // Reads the store again, because the work or the student can change during each `await`.
   const latest = (): Homework | undefined => {
@@ -37,8 +39,9 @@ export async function handIn(
   const homework = latest();
   if (!homework) return null;
   const { assignment, id, name, formerNames } = homework;
-  const { items, grade, values } = await reviewedItems(homework, withheld);
-  if (values.some((value) => !seen.some((one) => one.id === value.id))) return values;
+  const texts = included ? [] : await textsInResult(homework);
+  if (texts.length > 0) return texts;
+  const { items, grade } = await reviewedItems(homework, included ?? []);
   const { title } = assignment;
   const date = new Date().toISOString();
   const file = `${slugOf(title)}-${slugOf(name)}.result.json`;
@@ -52,7 +55,7 @@ export async function handIn(
     items,
   };
   downloadText(file, writeResult(result), 'application/json');
-  return { file, failure };
+  return { file, failure, grade };
 }
 
 /** Replays unsolved challenges as the teacher will, since a replay can find goals met that the page has missed. */

@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { type Draft, type DraftChapter, labelsOf } from '../../../course/keep/draft.ts';
 import { Tag } from '../../components/tag.tsx';
-import { changeChapter, selectChapter, useKeep } from './keep-state.ts';
+import { changeChapter, selectChapter } from './keep-state.ts';
 
 export function ChapterList({
   draft,
@@ -34,8 +34,6 @@ const scrollIntoSight = (row: HTMLElement | null): void => void row?.scrollIntoV
 function Row({ chapter, isSelected }: { chapter: DraftChapter; isSelected: boolean }): JSX.Element {
   const { key, title, isTicked, topic, form, url, asked } = chapter;
   const [first = asked?.answer[0] ?? url ?? '', ...others] = labelsOf(chapter);
-  // A line that failed may be a mistyped password, so the lesson has a placeholder. Only this list shows what it was.
-  const typed = useKeep(({ lecture }) => lecture?.contents?.find(({ placeholder }) => placeholder === first)?.text);
   const more = others.length;
   const tags = { plain: null, prediction: t`Prediction`, exercise: t`Exercise` };
   return (
@@ -65,7 +63,7 @@ function Row({ chapter, isSelected }: { chapter: DraftChapter; isSelected: boole
         </span>
         <span className="flex gap-1.5 font-mono text-small text-t2">
           <span translate="no" className="truncate">
-            {typed ?? first}
+            {first}
           </span>
           {more > 0 && <span className="flex-none">{t`and ${more} more`}</span>}
         </span>

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Check, LoaderCircle, Redo2, TriangleAlert, Undo2 } from 'lucide-react';
 import { type JSX, type KeyboardEvent, useEffect } from 'react';
-import { type Draft, tickedOf } from '../../../course/keep/draft.ts';
+import { changesCluster, type Draft, tickedOf } from '../../../course/keep/draft.ts';
 import { pauseMeanwhile } from '../../actions/time-control.ts';
 import { Button, CloseButton, IconButton } from '../../components/button.tsx';
 import { Modal } from '../../components/dialog.tsx';
@@ -26,8 +26,8 @@ import {
   undoEdit,
   useKeep,
 } from './keep-state.ts';
-import { missingValuesVerdict, undecidedWordsVerdict } from './missing-values.ts';
-import { PrivateValues } from './private-values.tsx';
+import { missingTextVerdict, undecidedWordsVerdict } from './missing-values.ts';
+import { ChosenText, LectureChoice } from './own-text.tsx';
 import { type Verdict, verdictOf } from './verdict.ts';
 
 /** Stands in for the lesson while its buttons are disabled. */
@@ -47,7 +47,7 @@ export function KeepScreen({ recapOf, onEdit }: Props): JSX.Element {
   );
   useEffect(() => {
     if (session === null) return;
-    beginKeeping(recapOf);
+    void beginKeeping(recapOf);
     return pauseMeanwhile();
   }, [session, recapOf]);
   const hasChapters = draft !== null && draft.chapters.length > 0;
@@ -107,6 +107,7 @@ export function KeepScreen({ recapOf, onEdit }: Props): JSX.Element {
           </div>
         )}
       </div>
+      <LectureChoice />
     </Modal>
   );
 }
@@ -116,17 +117,21 @@ function Chapters({ draft, actions }: { draft: Draft; actions: number }): JSX.El
   const isLost = useUserLessons((state) => state.isLost);
   const chapter = selectedIn(draft, selected)!;
   const verdict =
-    missingValuesVerdict(lecture, lesson && replayed?.difference) ??
+    missingTextVerdict(
+      lecture,
+      lesson && replayed?.difference,
+      draft.chapters.every((one) => one.isTicked || !changesCluster(one)),
+    ) ??
     undecidedWordsVerdict(repeated, wordChoices) ??
     verdictOf(draft, replayed, lesson, failure);
   const disabled = verdict.is === 'waiting' || verdict.is === 'broken';
-  const exits = { lesson: lesson ?? NO_LESSON, isMasked: true, disabled, onUse: storeLesson };
+  const exits = { lesson: lesson ?? NO_LESSON, disabled, onUse: storeLesson };
   return (
     <>
       <div className="grid min-h-0 flex-1 grid-cols-[minmax(260px,1fr)_minmax(0,2fr)] gap-4 phone:flex phone:flex-none phone:flex-col">
         <div className={`${card} flex min-h-0 flex-col phone:max-h-[45dvh]`}>
           <ChapterList draft={draft} actions={actions} selected={chapter.key} />
-          <PrivateValues />
+          <ChosenText />
         </div>
         <ChapterPage draft={draft} chapter={chapter} exits={{ ...exits, chapter: tickedOf(draft).indexOf(chapter) }} />
       </div>

@@ -18,12 +18,13 @@ import {
 } from '../../../course/keep/edits.ts';
 import { type ChapterResult, writeKeptLesson } from '../../../course/keep/write-lesson.ts';
 import { fnv } from '../../../lib/fnv.ts';
-import type { KeptValues, SharedItem } from '../../../protocol/import.ts';
 import type { Lecture, LectureReplay, ReplayedChapter } from '../../../protocol/kept-lecture.ts';
+import type { SharedItem } from '../../../protocol/own-text.ts';
 import { markdownDraft, newLessonId, saveUserLesson, useUserLessons } from '../../player/store/user-lessons.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { saveKeepDraft } from '../../state/keep-draft.ts';
 import { publishedTexts } from '../../state/published-texts.ts';
+import { chosenTexts, hasChosen } from '../../state/sharing-choice.ts';
 import { call } from '../../state/worker-client.ts';
 import { type MaskedDraft, maskedDraft, type WordChoices } from './masked-draft.ts';
 import { type SavedDraft, savedDraft } from './saved-draft.ts';
@@ -41,7 +42,10 @@ export interface Replayed extends Omit<LectureReplay, 'chapters'> {
 
 interface KeepState {
   lecture: Lecture | null;
-  privateValues: KeptValues;
+  /** The teacher's own text, and the ids of that which the lesson holds. */
+  texts: readonly SharedItem[];
+  included: string[];
+  isAsking: boolean;
   draft: Draft | null;
   edits: readonly Edit[];
   undone: readonly Edit[];
@@ -62,7 +66,9 @@ interface KeepState {
 
 const EMPTY: KeepState = {
   lecture: null,
-  privateValues: false,
+  texts: [],
+  included: [],
+  isAsking: false,
   draft: null,
   edits: [],
   undone: [],
@@ -96,14 +102,38 @@ const hasCluster = (): boolean => kept.session === useCluster.getState().session
 const isAsStored = ({ id, source }: StoredLesson): boolean =>
   source === null || useUserLessons.getState().lessons.some((one) => one.id === id && fnv(one.source ?? '') === source);
 
-/** Reads the current branch, and continues the cluster's draft. */
-export function beginKeeping(recapOf: RecapOf): void {
+export async function listLectureTexts(privateValues?: string[]): Promise<SharedItem[]> {
+  return (await call({ call: 'list-texts', isLecture: true, view: '', privateValues, published: publishedTexts() }))
+    .contents;
+}
+
+/** Goes on once the teacher has chosen for the first time. */
+let begin: (() => void) | null = null;
+
+/** Asks about the teacher's own text, unless they have chosen for all of it, and then reads the current branch. */
+export async function beginKeeping(recapOf: RecapOf): Promise<void> {
   const session = useCluster.getState().sessionNumber;
-  set({ ...EMPTY, privateValues: savedDraft()?.privateValues ?? false });
+  set(EMPTY);
+  const texts = await inWorker(READING, () => listLectureTexts());
+  if (!texts) return;
+  begin = () => readFirst(session, recapOf);
+  set({ texts });
+  if (hasChosen('keep', texts)) includeTexts(chosenTexts('keep'));
+  else setAsking(true);
+}
+
+export const setAsking = (isAsking: boolean): void => set({ isAsking });
+
+export function includeTexts(included: string[]): void {
+  set({ included, isAsking: false, lesson: null });
+  if (get().lecture) void read();
+  else begin?.();
+}
+
+/** Continues the cluster's draft. */
+function readFirst(session: number, recapOf: RecapOf): void {
   void read((lecture) => {
     const saved = savedDraft();
-    // After a reload, the draft arrives a moment later than its cluster.
-    if (saved && saved.privateValues !== false && get().privateValues === false) return beginKeeping(recapOf);
     const ids = chapterIdsOf(lecture);
     const hash = fnv(JSON.stringify([ids, lecture.actions]));
     // The stored lesson stays as it is if the lecture has gone on, because students may have it, or if it was changed in
@@ -121,7 +151,7 @@ export function beginKeeping(recapOf: RecapOf): void {
 }
 
 function saveDraft(): void {
-  const { lecture, edits, selected, privateValues, wordChoices } = get();
+  const { lecture, edits, selected, wordChoices } = get();
   if (!lecture || !hasCluster()) return;
   const { title, lesson, isWanted } = kept;
   const shown = chapterIdsOf(lecture)[selected] ?? '';
@@ -129,16 +159,9 @@ function saveDraft(): void {
     title,
     edits: [...edits],
     selected: shown,
-    privateValues,
     wordChoices,
     lesson: isWanted ? lesson : null,
   } satisfies SavedDraft);
-}
-
-export function setPrivateValues(privateValues: KeptValues): void {
-  set({ privateValues, lesson: null });
-  saveDraft();
-  void read();
 }
 
 /** Decides whether a private value `stays` in the teacher's words. The commands are not affected. */
@@ -171,7 +194,7 @@ const messageOf = (error: unknown): string => (error instanceof Error ? error.me
 const READING = '';
 
 async function read(onRead?: (lecture: Lecture) => void): Promise<void> {
-  const { privateValues } = get();
+  const privateValues = get().included;
   writing = null;
   const lecture = await inWorker(
     READING,
@@ -209,7 +232,7 @@ async function write(lecture: Lecture, draft: Draft, replayed: Replayed): Promis
     // Keystrokes that come while the worker is busy are masked together.
     await Promise.allSettled([masking]);
     if (!isWanted()) return;
-    masking = maskedDraft(lecture, draft, get().privateValues, get().wordChoices);
+    masking = maskedDraft(draft, get().included, get().wordChoices);
     const { draft: masked, repeated } = await masking;
     if (!isWanted()) return;
     const chapters = tickedOf(masked).map((chapter) => [chapter, replayed.chapters.get(chapter.key)!] as const);

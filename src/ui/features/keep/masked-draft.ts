@@ -1,8 +1,7 @@
 /** Finds the cluster's private values in the texts that the teacher can type. The worker has masked all the rest. */
 
 import type { Draft } from '../../../course/keep/draft.ts';
-import type { KeptValues, SharedItem } from '../../../protocol/import.ts';
-import type { Lecture } from '../../../protocol/kept-lecture.ts';
+import type { SharedItem } from '../../../protocol/own-text.ts';
 import { publishedTexts } from '../../state/published-texts.ts';
 import { call } from '../../state/worker-client.ts';
 
@@ -15,18 +14,12 @@ export interface MaskedDraft {
   repeated: readonly SharedItem[];
 }
 
-/** The ids of the values that the teacher has let into the lesson. */
-export const includedIn = ({ contents = [] }: Lecture): string[] =>
-  contents.flatMap(({ id, is }) => (is === 'kept' ? id : []));
-
 /** A value about which the teacher has not decided is replaced, because the lesson is stored meanwhile. */
 export async function maskedDraft(
-  lecture: Lecture,
   draft: Draft,
-  privateValues: KeptValues,
+  included: readonly string[],
   choices: WordChoices,
 ): Promise<MaskedDraft> {
-  if (privateValues === true) return { draft, repeated: [] };
   const texts = draft.chapters.map(({ isTicked, title, words, prediction }) =>
     isTicked ? [title, words, prediction.question, ...(prediction.wrong ?? [])] : [],
   );
@@ -36,7 +29,7 @@ export async function maskedDraft(
       call: 'mask',
       value: [[draft.title], ...texts],
       as: 'words',
-      included: [...includedIn(lecture), ...staying],
+      included: [...included, ...staying],
       published: publishedTexts(),
     });
   const staying = Object.keys(choices).filter((id) => choices[id]);

@@ -13,7 +13,6 @@ const draftSchema = v.object({
   ),
   /** The id of the chapter that is shown. */
   selected: v.string(),
-  privateValues: v.union([v.boolean(), v.literal('needed'), v.array(v.string())]),
   /** See `WordChoices`. */
   wordChoices: v.optional(v.record(v.string(), v.boolean()), {}),
   /** Its entry under Your lessons. `lecture` is a hash of the chapters, and `source` one of the text last stored. */

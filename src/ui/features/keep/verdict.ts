@@ -66,7 +66,7 @@ function problemOf(chapter: DraftChapter, result: ChapterResult): string | null 
   return form === 'prediction' && isIncomplete ? t`Write a question and at least one wrong answer.` : null;
 }
 
-function differenceText(difference: LectureDifference): string {
+export function differenceText(difference: LectureDifference): string {
   if (difference.is === 'fails') {
     const [command = ''] = labelsOf({ moves: [difference.move] });
     const { message } = difference;

@@ -1,12 +1,12 @@
 /** Saved work is opened by replaying it. These notices report a replay that differs, is unverified or cancelled. */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useState } from 'react';
-import { shortList } from '../../../diagnosis/words/wording.ts';
-import type { ReplayDifference } from '../../../protocol/replay.ts';
+import type { Holder } from '../../../protocol/text-kinds.ts';
 import { openAgain } from '../../actions/share-link.ts';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { noticeCard } from '../../components/notice-card.ts';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
+import { labelOf } from '../../components/text-label.ts';
 import { dismissCancelledNotice, dismissReplayNotice, useOpening } from '../../state/opening.ts';
 import { differenceTexts } from './difference-text.ts';
 import { useRemainingClusterText } from './remaining-cluster.ts';
@@ -16,13 +16,19 @@ const SHOWN_AT_FIRST = 3;
 export function ReplayNotice(): JSX.Element | null {
   const replay = useOpening((state) => state.replay);
   if (!replay) return null;
-  if (replay.withheld)
+  if (replay.omitted)
     return (
       <Notice
         title={t`The sender kept parts of this cluster private`}
-        text={withheldText(replay.withheld)}
+        text={
+          replay.match === 'different'
+            ? t`It has turned out differently without these. Files are missing, and placeholders stand in for the rest.`
+            : t`These stayed with the sender. Files are missing, and placeholders stand in for the rest.`
+        }
         onDismiss={dismissReplayNotice}
-      />
+      >
+        <Sentences name={t`What the sender has withheld`} texts={omittedTexts(replay.omitted)} />
+      </Notice>
     );
   return replay.match === 'different' ? (
     <Notice
@@ -30,7 +36,7 @@ export function ReplayNotice(): JSX.Element | null {
       text={t`Either the simulator has changed since it was saved, or the saved data was edited. You can keep working with it.`}
       onDismiss={dismissReplayNotice}
     >
-      <Differences differences={replay.differences} />
+      <Sentences name={t`What differs`} texts={differenceTexts(replay.differences)} />
     </Notice>
   ) : (
     <Notice
@@ -41,12 +47,11 @@ export function ReplayNotice(): JSX.Element | null {
   );
 }
 
-function withheldText(withheld: readonly string[]): string {
-  const files = shortList([...new Set(withheld.filter((name) => name !== ''))]);
-  return files
-    ? t`It behaves differently with placeholders for files such as ${files}. Ask the sender for a link with the needed values.`
-    : t`It behaves differently with placeholders. Ask the sender for a link with the needed values.`;
-}
+const omittedTexts = (omitted: readonly Holder[]): string[] => [
+  ...new Set(
+    omitted.map(({ kind, name }) => labelOf({ kind, name: name.replace(/~$/, ''), isEarlier: name.endsWith('~') })),
+  ),
+];
 
 export function CancelledNotice(): JSX.Element | null {
   const cancelled = useOpening((state) => (state.opening ? null : state.cancelled));
@@ -80,14 +85,13 @@ function Notice(props: { title: string; text: string; onDismiss: () => void; chi
   );
 }
 
-function Differences({ differences }: { differences: readonly ReplayDifference[] }): JSX.Element {
+function Sentences({ name, texts }: { name: string; texts: readonly string[] }): JSX.Element {
   const [showsAll, setShowsAll] = useState(false);
-  const texts = differenceTexts(differences);
   const shown = showsAll ? texts : texts.slice(0, SHOWN_AT_FIRST);
   const hidden = texts.length - shown.length;
   return (
     <>
-      <ScrollRegion name={t`What differs`} className="mt-1 max-h-[30dvh] overflow-y-auto">
+      <ScrollRegion name={name} className="mt-1 max-h-[30dvh] overflow-y-auto">
         <ul className="list-disc pl-5 break-words">
           {shown.map((text) => (
             <li key={text}>{text}</li>

@@ -5,6 +5,7 @@ import { figureOf, measuresOf } from '../../../diagnosis/what-if/differences.ts'
 import type { Variant } from '../../../protocol/what-if.ts';
 import { maskPrivateValues } from '../../actions/mask-private-values.ts';
 import { downloadBlob, downloadText } from '../../components/download.ts';
+import { chosenTexts } from '../../state/sharing-choice.ts';
 import { useInquiry } from '../../state/what-if.ts';
 import { markupOf, openRenderer } from '../../views/shared/export/markup-image.ts';
 import { maskedMarkup, pngOf } from '../../views/shared/export/still.ts';
@@ -15,7 +16,8 @@ const AS_PICTURE = `[data-not-pictured], [data-question] .lucide { visibility: h
 
 /** The question's commands have run only on copies, so the cluster does not know their private values. */
 export async function masked(echoes: string[]): Promise<string[]> {
-  return (await maskPrivateValues({ whatIf: useInquiry.getState().inquiry, echoes }, 'work')).echoes;
+  const question = { whatIf: useInquiry.getState().inquiry, echoes };
+  return (await maskPrivateValues(question, 'work', chosenTexts('what-if-download'))).echoes;
 }
 
 const cellOf = (figure: number | null | undefined): string => (figure === null ? 'never' : String(figure ?? ''));

@@ -14,7 +14,8 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { changeInquiry } from '../../state/what-if.ts';
 import { call, hasOwnWorker } from '../../state/worker-client.ts';
 import { roughly } from './answer-words.ts';
-import { ExportButtons, Footer, Header, Headline, Progress, SHEET, Word } from './parts.tsx';
+import { ExportButtons } from './export-buttons.tsx';
+import { Footer, Header, Headline, Progress, SHEET, Word } from './parts.tsx';
 import { ask, useWork } from './use-work.ts';
 import { Watch } from './watch.tsx';
 

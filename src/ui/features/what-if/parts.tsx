@@ -1,15 +1,10 @@
 /** The parts that the screen's pages have in common: the question, the answer, and the row of buttons. */
 import { t } from '@lingui/core/macro';
-import { Download, Link } from 'lucide-react';
-import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
-import type { Variant } from '../../../protocol/what-if.ts';
+import { type JSX, type ReactNode, useEffect, useRef } from 'react';
 import { Button } from '../../components/button.tsx';
-import { copyText } from '../../components/copy-text.ts';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { ProgressBar } from '../../components/progress-bar.tsx';
 import { closeDialog } from '../../state/dialog.ts';
-import { answerPicture, downloadCsv, downloadPicture } from './download.ts';
-import { linkToQuestion } from './link.ts';
 import { cancelWork } from './use-work.ts';
 
 export const SHEET = 'mt-2.5 flex min-h-48 flex-1 flex-col rounded-area bg-card shadow-card phone:flex-none';
@@ -85,47 +80,6 @@ export function Progress({ done, total }: { done: number; total: number }): JSX.
       <ProgressBar value={done} max={total} aria-label={t`Runs`} className="w-40" />
       <span className="min-w-32 text-prominent text-t2">{t`${done} of ${total} runs`}</span>
       <Button size="large" onClick={cancelWork}>{t`Cancel`}</Button>
-    </>
-  );
-}
-
-interface ExportProps {
-  variants: readonly Pick<Variant, 'name' | 'runs'>[];
-  picture?: () => Promise<HTMLCanvasElement>;
-}
-
-export function ExportButtons({ variants, picture = answerPicture }: ExportProps): JSX.Element {
-  const [note, setNote] = useState('');
-  const report = ({ message }: Error): void => setNote(message);
-  const items = [
-    { label: t`Picture (PNG)`, onAction: () => void picture().then(downloadPicture).catch(report) },
-    { label: t`All runs (CSV)`, onAction: () => void downloadCsv(variants).catch(report) },
-  ];
-  return (
-    <>
-      <span role="status" className="max-w-64 text-small text-t2 empty:hidden">
-        {note}
-      </span>
-      <Button
-        data-not-pictured
-        variant="quiet"
-        size="large"
-        icon={Link}
-        onClick={() => void linkToQuestion().then(copyText).then(setNote, report)}
-      >
-        {t`Copy link`}
-      </Button>
-      <Menu
-        data-not-pictured
-        variant="quiet"
-        size="large"
-        icon={Download}
-        chevron={false}
-        placement="top end"
-        sections={[{ items }]}
-      >
-        {t`Download`}
-      </Menu>
     </>
   );
 }

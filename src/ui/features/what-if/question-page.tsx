@@ -33,6 +33,7 @@ import { linesText } from './action-words.ts';
 import { chartedMeasures } from './answer-words.ts';
 import { Chart } from './chart.tsx';
 import { CommandsForm, linesOf } from './commands-form.tsx';
+import { ExportButtons } from './export-buttons.tsx';
 import {
   anotherFailure,
   chosenFailure,
@@ -46,7 +47,7 @@ import {
 import { makeChange } from './make-change.ts';
 import { noteAnswer } from './note-answer.ts';
 import { type Offer, offersFor } from './offers.ts';
-import { ExportButtons, Footer, Header, Headline, Progress, SHEET, Word } from './parts.tsx';
+import { Footer, Header, Headline, Progress, SHEET, Word } from './parts.tsx';
 import { rewindFor } from './rewind.ts';
 import { Summary, typicalRuns } from './summary.tsx';
 import { ask, useWork, type Work } from './use-work.ts';

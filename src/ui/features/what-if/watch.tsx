@@ -18,7 +18,8 @@ import { exportsOf } from '../../views/shared/export/both-sides.ts';
 import { sideBySide } from '../../views/shared/export/side-by-side.ts';
 import { figureText, measureTitle } from './answer-words.ts';
 import { masked } from './download.ts';
-import { ExportButtons, Footer, Header, Headline } from './parts.tsx';
+import { ExportButtons } from './export-buttons.tsx';
+import { Footer, Header, Headline } from './parts.tsx';
 import { useWork } from './use-work.ts';
 
 interface Props {

@@ -14,7 +14,7 @@ import type { ExitProps } from './exit-props.ts';
 import { lessonAddress } from './lesson-address.ts';
 import { SavePage } from './web-page-dialog.tsx';
 
-export function ClassDialog({ lesson: { title }, file, privacy, onClose }: ExitProps): JSX.Element {
+export function ClassDialog({ lesson: { title }, file, onClose }: ExitProps): JSX.Element {
   const titleId = useId();
   const site = useClassSite();
   const address = useMemo(() => lessonAddress(file, site), [file, site]);
@@ -36,7 +36,6 @@ export function ClassDialog({ lesson: { title }, file, privacy, onClose }: ExitP
             <h2 id={titleId} className="text-title font-bold wrap-anywhere">{t`Share ${title}`}</h2>
             <CloseButton aria-label={t`Close`} tooltip={false} onClick={onClose} className="-mt-1 -mr-1" />
           </div>
-          {privacy}
           {hasLink ? (
             <>
               <p className="mb-3 text-t2">{t`The link contains the lesson; nothing is uploaded.`}</p>

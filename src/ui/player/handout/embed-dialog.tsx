@@ -13,7 +13,7 @@ import type { ExitProps } from './exit-props.ts';
 import { lessonAddress } from './lesson-address.ts';
 import { ScaledFrame } from './scaled-frame.tsx';
 
-export function EmbedDialog({ lesson, file, chapters: proposed, privacy, onClose }: ExitProps): JSX.Element {
+export function EmbedDialog({ lesson, file, chapters: proposed, onClose }: ExitProps): JSX.Element {
   const [chapters, setChapters] = useState(proposed);
   const [loop, setLoop] = useState(false);
   const site = useClassSite();
@@ -25,7 +25,6 @@ export function EmbedDialog({ lesson, file, chapters: proposed, privacy, onClose
       <div className="grid items-start gap-x-6 gap-y-3 md:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
         <ScaledFrame title={t`Preview`} src={preview} {...EMBED_SIZE} />
         <div className="min-w-0">
-          {privacy}
           <ChapterRange lesson={lesson} chapters={chapters} onChange={setChapters} />
           <Checkbox checked={loop} onChange={setLoop} className="mb-3 gap-2 phone:min-h-11">
             {t`Play in a loop`}

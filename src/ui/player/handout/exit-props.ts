@@ -1,5 +1,4 @@
 /** The props of each dialog that hands out a lesson. */
-import type { ReactNode } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import type { Chapters } from '../../state/scene-frame.ts';
 
@@ -10,7 +9,5 @@ export interface ExitProps {
   file: string;
   /** The chapters to propose. */
   chapters: Chapters;
-  /** The list of the lesson's own values. Null if it has none. */
-  privacy: ReactNode;
   onClose(): void;
 }

@@ -15,8 +15,6 @@ const ExitDialog = lazyWithRetry(() => import('./exit-dialog.tsx'));
 
 interface Props {
   lesson: Lesson;
-  /** The teacher has already decided which private values the lesson holds. */
-  isMasked?: boolean;
   disabled?: boolean;
   /** Is called before the lesson is handed out in any way. */
   onUse?(): void;
@@ -68,12 +66,12 @@ export function HandOutButton({ lesson, disabled }: Pick<Props, 'lesson' | 'disa
 }
 
 function ExitButton(props: Props & ButtonProps & { exit: Exit; chapter?: number }): JSX.Element {
-  const { lesson, isMasked = false, onUse, exit, chapter, ...button } = props;
+  const { lesson, onUse, exit, chapter, ...button } = props;
   return (
     <DialogButton
       {...button}
       onClickCapture={onUse}
-      dialog={(close) => <ExitDialog {...{ exit, lesson, isMasked, chapter }} onClose={close} />}
+      dialog={(close) => <ExitDialog {...{ exit, lesson, chapter }} onClose={close} />}
     />
   );
 }

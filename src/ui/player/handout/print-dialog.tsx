@@ -11,7 +11,7 @@ import { lessonAddress } from './lesson-address.ts';
 import { PrintedLesson } from './printed-lesson.tsx';
 import { useFrameExport } from './use-frame-export.tsx';
 
-export function PrintDialog({ lesson, file, chapters, privacy, onClose }: ExitProps): JSX.Element {
+export function PrintDialog({ lesson, file, chapters, onClose }: ExitProps): JSX.Element {
   const { frame, run } = useFrameExport();
   const site = useClassSite();
   const sheet = useRef<HTMLElement>(null);
@@ -30,11 +30,10 @@ export function PrintDialog({ lesson, file, chapters, privacy, onClose }: ExitPr
       title={t`Print`}
       intro={t`The handout has a picture, the commands and the text of each chapter. It leaves out the solutions of exercises.`}
       width="w-[680px]"
-      startsWith={privacy === null ? print : undefined}
+      startsWith={print}
       onClose={onClose}
-      details={(isBusy) => (
+      details={() => (
         <>
-          {!isBusy && privacy}
           {frame}
           {taken?.file === file &&
             createPortal(

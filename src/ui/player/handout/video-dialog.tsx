@@ -9,7 +9,7 @@ import { ChapterRange } from './chapter-range.tsx';
 import type { ExitProps } from './exit-props.ts';
 import { useFrameExport } from './use-frame-export.tsx';
 
-export function VideoDialog({ lesson, file, chapters: proposed, privacy, onClose }: ExitProps): JSX.Element {
+export function VideoDialog({ lesson, file, chapters: proposed, onClose }: ExitProps): JSX.Element {
   const [chapters, setChapters] = useState(proposed);
   const { frame, run } = useFrameExport();
   const make = async (job: ExportJob): Promise<File> => {
@@ -27,7 +27,6 @@ export function VideoDialog({ lesson, file, chapters: proposed, privacy, onClose
       onClose={onClose}
       details={(isBusy) => (
         <>
-          {!isBusy && privacy}
           <ChapterRange lesson={lesson} chapters={chapters} disabled={isBusy} onChange={setChapters} />
           {frame}
         </>

@@ -12,11 +12,10 @@ import { Failure } from '../controls/failure.tsx';
 import type { ExitProps } from './exit-props.ts';
 import { webPageOf } from './web-page.ts';
 
-export function WebPageDialog({ lesson, file, privacy, onClose }: ExitProps): JSX.Element {
+export function WebPageDialog({ lesson, file, onClose }: ExitProps): JSX.Element {
   return (
     <Dialog title={t`Save as a web page`} width="w-[520px]" onClose={onClose}>
-      {privacy}
-      <SavePage title={lesson.title} file={file} isUrged={privacy !== null} startsAtOnce={privacy === null} />
+      <SavePage title={lesson.title} file={file} isUrged={false} startsAtOnce />
     </Dialog>
   );
 }

@@ -15,7 +15,6 @@ import type { ChallengeRecording, ChallengeReplay } from '../../../protocol/chal
 import type { Micros } from '../../../protocol/events.ts';
 import { unlessAborted } from '../../state/abortable.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
-import { publishedTexts } from '../../state/published-texts.ts';
 import { call, onCommandRun } from '../../state/worker-client.ts';
 import { type AssignedItem, type LessonState, updateVisit, useLesson } from '../store/lesson-store.ts';
 import { itemResultOf, updateItemResult } from './assigned-work.ts';
@@ -79,14 +78,7 @@ async function fetchRecording(
 ): Promise<ChallengeRecording | null> {
   const { sessionNumber } = useCluster.getState();
   const hints = claimedHints(lesson, step, itemResultOf(assigned));
-  const request = {
-    call: 'record-challenge',
-    hints,
-    ...(metAt !== undefined && { metAt }),
-    challenge: challengeOf(lesson, step),
-    published: publishedTexts(),
-  } as const;
-  const { recording } = await call(request);
+  const { recording } = await call({ call: 'record-challenge', hints, ...(metAt !== undefined && { metAt }) });
   return useCluster.getState().sessionNumber === sessionNumber ? recording : null;
 }
 

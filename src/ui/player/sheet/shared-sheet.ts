@@ -3,7 +3,6 @@
 import { t } from '@lingui/core/macro';
 import { sha256 } from '../../../lib/sha256.ts';
 import { compress, decompress } from '../../../sandbox/saved/link-packing.ts';
-import { maskPrivateValues } from '../../actions/mask-private-values.ts';
 import { replaySession, type Shared, type SharedSession } from '../../actions/share-link.ts';
 import { unlessAborted } from '../../state/abortable.ts';
 import { recordOf, useActivity } from '../../state/activity/activity.ts';
@@ -21,26 +20,21 @@ import { type ParsedSheet, sheetTitle, useSheet } from './sheet-store.ts';
 /** The limit on the unpacked size, which fits the largest sheet with its folder. */
 const MAX_BYTES = 20_000_000;
 
-/** `included` has the ids of the private values that leave, or is null for all. */
-export async function withSheet(shared: Shared, included: string[] | null): Promise<Shared> {
-  const { open } = useSheet.getState();
-  if (!open) return shared;
-  const sheet = forSharing(open.saved);
-  if (included) {
-    // The user's corrections and files are their own, unlike the sheet.
-    const { corrections, folder } = sheet.document;
-    const own = { corrections, ...(folder && { folder }) };
-    sheet.document = { ...sheet.document, ...(await maskPrivateValues(own, 'work', included)) };
-  }
-  const address = `${shared.address}&sheet=${await compress(JSON.stringify(sheet))}`;
-  // A sheet without an address may be the user's own.
-  const { contents } = await call({ call: 'list-values', value: sheet.address === '' ? codeOf(open) : [] });
-  const file = JSON.stringify({ ...JSON.parse(shared.file), sheet });
-  return { ...shared, address, file, ...(contents.length > 0 && { written: contents }) };
+/** The user's corrections and files are their own, unlike the sheet. */
+export function ownPartOfSheet(): unknown {
+  const { corrections, folder } = useSheet.getState().open?.saved.document ?? {};
+  return corrections && { corrections, ...(folder && { folder }) };
 }
 
-const codeOf = ({ sheet }: ParsedSheet): unknown =>
-  sheet.parts.flatMap(({ kind, text, path }) => (kind === 'output' ? [] : { kind, text, path }));
+/** `masked` is `ownPartOfSheet` as it may leave. */
+export async function withSheet(shared: Shared, masked: unknown): Promise<Shared> {
+  const { open } = useSheet.getState();
+  if (!open) return shared;
+  const saved = forSharing(open.saved);
+  const sheet = { ...saved, document: { ...saved.document, ...(masked as object) } };
+  const address = `${shared.address}&sheet=${await compress(JSON.stringify(sheet))}`;
+  return { ...shared, address, file: JSON.stringify({ ...JSON.parse(shared.file), sheet }) };
+}
 
 /**
  * Opens a shared session with its sheet, which is packed text in a link and an object in a file. Earlier work that

@@ -14,7 +14,9 @@ test('a cast has a header and output whose timestamps never decrease', () => {
 
 test('masks a value that was typed key by key, and keeps the timing of other lines', async () => {
   const written = [...'ls\nsesame\n'].map((text, at) => ({ at, text }));
-  const masked = await maskedOutput(written, async (lines) => lines.map((line) => line.replace('sesame', '*')), 80);
+  const masked = (
+    await maskedOutput(written, async (lines) => lines.map((line) => line.replace('sesame', '*')), 80)
+  ).flat();
   expect(masked).toEqual([...written.slice(0, 3), { at: 9, text: '*\n' }]);
 });
 
@@ -26,12 +28,22 @@ test.each([
   ['withdrawn', '$ sesame\x1b[6D\x1b[Jls\r\n', '$ ls\r\n'],
 ])('leaves no part of a value that was %s', async (_, output, shown) => {
   const written = [...output].map((text, at) => ({ at, text }));
-  const masked = await maskedOutput(written, async (lines) => lines.map((line) => line.replaceAll('sesame', '*')), 15);
+  const masked = (
+    await maskedOutput(written, async (lines) => lines.map((line) => line.replaceAll('sesame', '*')), 15)
+  ).flat();
   expect(masked.map(({ text }) => text).join('')).toBe(shown);
 });
 
 test('the commands before a masked one keep their timing', async () => {
   const written = ['ls\r\n\x1b[?2004la\r\n\x1b[?2004h$ ', 'sesame\r\n'].map((text, at) => ({ at, text }));
-  const masked = await maskedOutput(written, async (lines) => lines.map((line) => line.replace('sesame', '*')), 80);
+  const masked = (
+    await maskedOutput(written, async (lines) => lines.map((line) => line.replace('sesame', '*')), 80)
+  ).flat();
   expect(masked.filter(({ at }) => at > 0)).toEqual([{ at: 1, text: '\x1b[?2004h$ *\r\n' }]);
+});
+
+test('a line that the user has corrected appears in its final form, whatever they erased', async () => {
+  const written = ['\x1b[?2004h$ ', ...'otter', '\x1b[5D\x1b[J', ...'ls', '\r\n'].map((text, at) => ({ at, text }));
+  const masked = (await maskedOutput(written, async (lines) => lines, 80)).flat();
+  expect(masked.map(({ text }) => text).join('')).toBe('\x1b[?2004h$ ls\r\n');
 });

@@ -14,12 +14,13 @@ interface OutputChunk {
   text: string;
 }
 
-type MaskTexts = (texts: string[]) => Promise<string[]>;
+export type MaskTexts = (texts: string[]) => Promise<string[]>;
 
 /** The limit per terminal; the oldest output is dropped. */
 const MAX_CHARACTERS = 2_000_000;
 /** Matches where a command or the next prompt begins: the shell switches bracketed paste off and on there. */
 const COMMAND_BOUNDARY = /(?<=\n)(?=\x1b\[\?2004[hl])/;
+const PROMPT = '\x1b[?2004h';
 
 const casts = new Map<string, { written: OutputChunk[]; size: number }>();
 
@@ -42,20 +43,40 @@ export function castHosts(): string[] {
   return [...casts.keys()].sort();
 }
 
+export interface Cast {
+  file: string;
+  /** What stays on the screen. */
+  text: string;
+  /** The words that a program has printed and then overwritten, as a progress bar does. */
+  overwritten: string[];
+}
+
+const ESCAPE = /\x1b\[[?\d;]*[A-Za-z]|\x07/g;
+const wordsOf = (output: string): string[] => output.replace(ESCAPE, ' ').match(/[^\s\b]+/g) ?? [];
+
 /** Returns the asciicast of a host's terminal. */
-export async function castOf(host: string, columns: number, rows: number, mask: MaskTexts): Promise<string> {
-  return castText(await maskedOutput(casts.get(host)?.written ?? [], mask, columns), host, columns, rows);
+export async function castOf(
+  host: string,
+  { columns, rows }: { columns: number; rows: number },
+  mask: MaskTexts,
+): Promise<Cast> {
+  const lines = await maskedOutput(casts.get(host)?.written ?? [], mask, columns);
+  const printed = lines.map((parts) => parts.map(({ text }) => text).join(''));
+  const text = printed.map((line) => finalScreenText(line, columns).replace(ESCAPE, '')).join('');
+  const overwritten = [...new Set(printed.flatMap(wordsOf))].filter((word) => !text.includes(word));
+  return { file: castText(lines.flat(), host, columns, rows), text, overwritten };
 }
 
 /**
- * Replaces private values. A typed value arrives key by key, so whole lines are masked. A line that changes appears at
- * once and in its final form, because its keystrokes and redraws hold pieces of the value.
+ * Replaces withheld text, and returns the chunks of each line. A typed value arrives key by key, so whole lines are
+ * masked. A line that changes, or that the user has corrected, appears at once and in its final form, because its
+ * keystrokes and redraws hold pieces of the text.
  */
 export async function maskedOutput(
   chunks: readonly OutputChunk[],
   mask: MaskTexts,
   columns: number,
-): Promise<OutputChunk[]> {
+): Promise<OutputChunk[][]> {
   const lines: OutputChunk[][] = [];
   // The chunks are first grouped into lines. `tail` is the end of the output so far.
   let tail = '\n';
@@ -68,12 +89,12 @@ export async function maskedOutput(
   const texts = lines.map((parts) => parts.map(({ text }) => text).join(''));
   const finalTexts = texts.map((text) => finalScreenText(text, columns));
   const [maskedRaw, maskedFinal] = await Promise.all([mask(texts), mask(finalTexts)]);
-  // A line without private values keeps its chunks and their timing. Any other becomes one masked chunk.
-  return lines.flatMap((parts, index) =>
-    maskedRaw[index] === texts[index] && maskedFinal[index] === finalTexts[index]
-      ? parts
-      : { at: parts.at(-1)!.at, text: maskedFinal[index]! },
-  );
+  return lines.map((parts, index) => {
+    const [raw, final] = [texts[index]!, finalTexts[index]!];
+    const isCorrected = raw.includes(PROMPT) && wordsOf(raw).some((word) => !final.includes(word));
+    const isSame = maskedRaw[index] === raw && maskedFinal[index] === final && !isCorrected;
+    return isSame ? parts : [{ at: parts.at(-1)!.at, text: maskedFinal[index]! }];
+  });
 }
 
 export function castText(chunks: readonly OutputChunk[], host: string, columns: number, rows: number): string {

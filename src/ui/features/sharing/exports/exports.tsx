@@ -16,6 +16,7 @@ import { terminalSize } from '../../../state/terminal-sessions.ts';
 import { fetchEvents } from '../../../state/worker-client.ts';
 import { pictureOfSides } from '../../../views/shared/export/both-sides.ts';
 import { pngOf } from '../../../views/shared/export/still.ts';
+import { CastDialog } from '../asciicast/cast-dialog.tsx';
 import { readCast } from '../asciicast/read-cast.ts';
 import { castHosts, castOf } from '../asciicast/record-cast.ts';
 import { baseFileName } from './base-file-name.ts';
@@ -31,11 +32,9 @@ const MAX_EVENTS = 50_000;
 /** Replaces the private values in exported data with placeholders. */
 type Mask = <Value>(value: Value, as?: 'export' | 'terminal' | 'work') => Promise<Value>;
 
-const unmasked: Mask = async (value) => value;
-
-/** `shared` is null if the cluster itself cannot be shared. `included` has the ids of the values that leave, or is null for all. */
-export function Exports({ shared, included }: { shared: Shared | null; included: string[] | null }): JSX.Element {
-  const mask: Mask = included ? (value, as = 'export') => maskPrivateValues(value, as, included) : unmasked;
+/** `shared` is null if the cluster itself cannot be shared. `included` has the ids of the user's texts that leave. */
+export function Exports({ shared, included }: { shared: Shared | null; included: string[] }): JSX.Element {
+  const mask: Mask = (value, as = 'export') => maskPrivateValues(value, as, included);
   const [status, setStatus] = useState({ text: '', isBusy: false });
   const [host, setHost] = useState(() => castHosts()[0] ?? '');
   const link = shared && shared.address.length <= MAX_LINK_LENGTH ? shared.address : null;
@@ -65,8 +64,14 @@ export function Exports({ shared, included }: { shared: Shared | null; included:
   const saveEvents = () => download(`${baseName}-events.json`, 'application/json', () => eventLog(mask));
   const saveScript = () =>
     download(`${baseName}.sh`, 'text/plain', () => realSwarmScript((objects) => mask(objects, 'work')));
-  const saveCast = () =>
-    download(`${baseName}-${host}.cast`, 'application/x-asciicast', () => terminalCast(host, mask));
+  const castDialog = (close: () => void) => (
+    <CastDialog
+      host={host}
+      name={`${baseName}-${host}.cast`}
+      mask={(texts) => mask(texts, 'terminal')}
+      onClose={close}
+    />
+  );
   const hosts = castHosts().map((one) => [one, one] as const);
   return (
     <>
@@ -91,7 +96,7 @@ export function Exports({ shared, included }: { shared: Shared | null; included:
         {host !== '' && (
           <div className="mt-2 flex flex-wrap gap-2">
             <Select aria-label={t`Terminal to export`} value={host} options={hosts} onChange={setHost} />
-            <Button onClick={saveCast}>{t`Terminal as asciicast`}</Button>
+            <DialogButton dialog={castDialog}>{t`Terminal as asciicast`}</DialogButton>
             <Button onClick={() => run(() => playTerminal(host).then(() => ''))}>{t`Replay the terminal`}</Button>
           </div>
         )}
@@ -104,13 +109,8 @@ export function Exports({ shared, included }: { shared: Shared | null; included:
   );
 }
 
-function terminalCast(host: string, mask: Mask): Promise<string> {
-  const { columns, rows } = terminalSize(host);
-  return castOf(host, columns, rows, (texts) => mask(texts, 'terminal'));
-}
-
 async function playTerminal(host: string): Promise<void> {
-  const cast = readCast(await terminalCast(host, unmasked));
+  const cast = readCast((await castOf(host, terminalSize(host), async (texts) => texts)).file);
   const { playCast } = await import('../asciicast/cast-player.tsx');
   if (cast) playCast(cast);
 }

@@ -1,9 +1,9 @@
 /** Keeping a lecture as a lesson, and taking that in another browser profile. */
 import { type Browser, expect, type Locator, type Page } from '@playwright/test';
-import { seriousFindings } from './support/axe.ts';
-import { endOf, KeepPage } from './support/keep-page.ts';
-import { LessonColumn } from './support/lesson-column.ts';
-import { SwarmPage, test } from './support/swarm-page.ts';
+import { seriousFindings } from '../support/axe.ts';
+import { endOf, KeepPage } from '../support/keep-page.ts';
+import { LessonColumn } from '../support/lesson-column.ts';
+import { SwarmPage, test } from '../support/swarm-page.ts';
 
 const button = (within: Page | Locator, name: string): Locator => within.getByRole('button', { name, exact: true });
 
@@ -48,6 +48,10 @@ test('a lecture becomes a lesson that ends the same way for a student', async ({
   const keep = new KeepPage(swarm);
   await swarm.openHistory();
   await button(page, 'Keep as a lesson').click();
+  await expect(keep.choice.getByRole('checkbox', { name: 'docker service scale web=8' })).toBeChecked();
+  await keep.choice.getByRole('checkbox', { name: 'A typed line' }).check();
+  await expect(keep.choice).toContainText('docker service scael web=8');
+  await keep.takeTickedText();
   await keep.expectSameEnd();
   await expect(keep.chapters).toHaveText([
     /A command that failed/,
@@ -107,104 +111,49 @@ test('a lecture becomes a lesson that ends the same way for a student', async ({
   expect(student.swarm.errors).toEqual([]);
 });
 
-test('a file of nano, a What if and a question survive a reload, and the lesson is stored @long', async ({ swarm }) => {
+test('a file of nano and a What if are kept, a password is not, and the edits survive a reload', async ({ swarm }) => {
   test.slow();
   const { page } = swarm;
   const keep = new KeepPage(swarm);
   await swarm.open();
-  await keep.open();
-  await expect(keep.screen).toContainText('Nothing has happened in this cluster yet.');
-  await page.keyboard.press('Escape');
   await type(swarm, 'node1', 'nano motd', 1);
   await page.getByRole('textbox', { name: /motd/ }).fill('hello [class]\n');
   await page.keyboard.press('Control+s');
   await page.keyboard.press('Control+x');
   await type(swarm, 'node1', 'docker config create motd motd', 2);
+  await type(swarm, 'node1', 'docker service update -d --env-add KEY=Herbst2026qZ web', 90);
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
   await swarm.advance(40);
   await button(page, 'What if…').click();
   await expect(button(page, 'Watch side by side')).toBeVisible({ timeout: 90_000 });
   await page.keyboard.press('Escape');
   await swarm.advance(1);
-  await page.reload();
 
   await keep.open();
   await keep.expectSameEnd();
-  await expect(keep.chapters).toHaveText([/Storing motd/, /node5 loses power/, /What if .* when node5 lost power\?/]);
-  await expect(keep.chapter).toContainText('placeholder1');
-  await keep.screen.getByText(/^Files and other values: 0 of/).click();
-  const values = keep.screen.getByRole('listitem').filter({ hasText: 'hello [class]' }).getByRole('checkbox');
-  await values.first().waitFor();
-  for (const value of await values.all()) await value.check();
-  await expect(keep.chapter).toContainText('hello [class]', { timeout: 60_000 });
-  await keep.show('node5 loses power');
-  await button(keep.chapter, 'Ask for a prediction').click();
-  await keep.chapter.getByLabel('Wrong answer 1', { exact: true }).fill('Nothing at all');
-  await keep.expectSameEnd();
-  await button(keep.screen, 'Edit as Markdown').click();
-  await expect(page.getByLabel('Markdown of the lesson')).toHaveValue(
-    /> hello \[class\][\s\S]*say: Nothing at all[\s\S]*action: latest[\s\S]*This was the result in class/,
-  );
-  await button(page, 'Preview').click();
-  const column = new LessonColumn(swarm);
-  await expect(column.region.getByRole('heading', { level: 3 })).toHaveText(/Storing motd/);
-  await playStep(swarm, column.region);
-  expect((await swarm.run('node1', 'docker config inspect --pretty motd')).screen).toContain('hello [class]');
-});
-
-test('the table of managers becomes a question @long', async ({ swarm }) => {
-  test.slow();
-  const { page } = swarm;
-  const keep = new KeepPage(swarm);
-  await swarm.open();
-  await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
-  await swarm.advance(40);
-  await button(page, 'What if…').click();
-  await page.getByRole('button', { name: /node5 lost power/ }).click();
-  await page.getByRole('menuitemradio', { name: '1 to 7 managers' }).click();
-  await expect(page.getByText('An even number of managers survives no more')).toBeVisible({ timeout: 90_000 });
-  await page.keyboard.press('Escape');
-  await keep.open();
-  await keep.expectSameEnd();
-  await keep.show('What if there had been 1 to 7 managers');
-  await expect(keep.chapter).toContainText('1 to 7 managers survive: 0, 0, 1, 1, 2, 2, 3.');
-  await expect(keep.chapter.getByLabel('Wrong answer 1', { exact: true })).toHaveValue(/Each further manager/);
-});
-
-test('the edits survive a reload, the words are masked, and the exercise has hints', async ({ swarm, browser }) => {
-  test.slow();
-  const { page } = swarm;
-  const keep = new KeepPage(swarm);
-  await page.setViewportSize({ width: 1366, height: 650 });
-  await swarm.open();
-  const flags = '--name cache --ulimit nofile=1024';
-  await type(swarm, 'node1', `docker service create -d ${flags} redis:7 redis-server --requirepass Herbst2026qZ`, 20);
-  await keep.open();
-  await expect(keep.screen).toContainText('The lesson fails with placeholders.', { timeout: 60_000 });
-  await expect(button(keep.screen, 'Share with the class')).toBeDisabled();
-  await button(keep.screen, 'Include the needed values').click();
-  await keep.expectSameEnd();
-  await keep.screen.getByLabel('Lesson title').fill('Week 7');
-  await button(keep.chapter, 'Make it an exercise').click();
-  await keep.chapter.getByLabel('Your own words').fill('The password is Herbst2026qZ.');
+  await expect(keep.chapters).toHaveText([
+    /Storing motd/,
+    /web/,
+    /node5 loses power/,
+    /What if .* when node5 lost power\?/,
+  ]);
+  await expect(keep.chapter).toContainText('hello [class]');
+  await keep.chapter.getByLabel('Your own words').fill('The key is Herbst2026qZ.');
   await expect(keep.screen).toContainText('Your words repeat private values.', { timeout: 60_000 });
   await expect(button(keep.screen, 'Share with the class')).toBeDisabled();
   await keep.screen.getByRole('radio', { name: 'Use a placeholder' }).click();
   await expect(keep.screen).toContainText('Saved under Teach.', { timeout: 60_000 });
   await button(keep.screen, 'Close').click();
-  await type(swarm, 'node1', 'docker service scale -d web=2', 20);
+  await swarm.advance(1);
   await page.reload();
 
   await keep.open();
   await keep.expectSameEnd();
-  await expect(keep.chapters).toHaveText([/The service cacheExercise/, /web scales to 2/]);
-  await expect(keep.chapter.getByLabel('Your own words')).toHaveValue('The password is Herbst2026qZ.');
-  await expect(keep.chapter).toContainText('Not checked: --ulimit');
-  const student = await openAsStudent(browser, await keep.share('Week 7'));
-  await expect(student.region).toContainText(/The password is placeholder\d\./);
-  await expect(student.region).toContainText(/cache runs the command redis-server \S+ placeholder\d/);
-  await type(student.swarm, 'node1', 'docker run -d --name cache redis:7', 20);
-  await expect(student.region).toContainText('This exercise asks for a service');
-  await student.region.getByRole('button', { name: /^Hint/ }).click();
-  await expect(student.region).toContainText('Use docker service create.');
+  await expect(keep.chapter.getByLabel('Your own words')).toHaveValue('The key is Herbst2026qZ.');
+  await button(keep.screen, 'Edit as Markdown').click();
+  const markdown = page.getByLabel('Markdown of the lesson');
+  await expect(markdown).toHaveValue(
+    /The key is placeholder\d[\s\S]*hello \[class\][\s\S]*KEY=placeholder\d[\s\S]*This was the result in class/,
+  );
+  await expect(markdown).not.toHaveValue(/Herbst/);
 });
