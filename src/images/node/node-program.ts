@@ -6,7 +6,7 @@ import { behaviourOf } from '../../docker/behaviour/labels.ts';
 import { milliseconds } from '../../engine/kernel/time.ts';
 import { CTRL_C, type Program, type ProgramContext } from '../../engine/runtime/program.ts';
 import { fatalSignalNumber } from '../../engine/runtime/signals.ts';
-import type { IncomingRequest } from '../../engine/runtime/sockets.ts';
+import { type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
 import { bytesOf } from '../../lib/bytes.ts';
 import { receivedText } from '../servers/raw-http.ts';
 import { NODE } from '../servers/stand-in.ts';
@@ -104,6 +104,10 @@ function receive(context: ProgramContext, state: NodeState, incoming: IncomingRe
   if (request.connectOnly) message.connectOnly = true;
   if (run.socketPorts.includes(port)) message.bytes = request.bytes ?? bytesOf(receivedText(request));
   deliver(context, state, { kind: 'request', connection, port, peer, message, hold });
+  // A client that says nothing, such as `nc -z`, waits for nothing but a greeting.
+  if (message.bytes !== '' || run.awaited[connection] === undefined || hold) return;
+  context.sockets.respond(connection, textResponse(''));
+  hungUp(context, state, connection);
 }
 
 const isFirstProcess = ({ isChild, config }: ProgramContext, { parent }: NodeState): boolean =>
