@@ -5,13 +5,17 @@ import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, 
 import { constants, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
+import type { RealServer } from './real-server.ts';
 import { type Observed, observe, type Sample, VARIABLES } from './sample-program.ts';
+
+const HANGS_AFTER_MS = 100_000;
 
 /** `variables` has `PORT`. The steps begin once the output matches `ready`. */
 export async function onRealNode(
   sample: Sample,
   variables: Record<string, string>,
   ready = /^ready$/m,
+  server?: RealServer,
 ): Promise<Observed> {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'swarmscope-node-')));
   for (const [name, text] of Object.entries(sample.files)) {
@@ -25,18 +29,28 @@ export async function onRealNode(
     symlinkSync(resolve('node_modules', installed), join(folder, 'node_modules', name));
   }
   const env = { ...VARIABLES, ...variables, HOST: '127.0.0.1', TZ: 'UTC', LANG: 'en_US' };
-  const child = spawn(process.execPath, ['app.js'], { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, ['app.js'], {
+    cwd: folder,
+    env,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    timeout: HANGS_AFTER_MS,
+    killSignal: 'SIGKILL',
+  });
   const closed = once(child, 'close');
   const output = { stdout: '', stderr: '' };
-  const isReady = Promise.withResolvers<void>();
   for (const stream of ['stdout', 'stderr'] as const)
     child[stream].setEncoding('utf8').on('data', (text) => {
       output[stream] += text.replaceAll(folder, '/app');
-      if (ready.test(output.stdout)) isReady.resolve();
     });
+  async function printed(isEnough: (stdout: string) => boolean): Promise<string> {
+    while (!isEnough(output.stdout) && child.stdout.readable) await Promise.race([once(child.stdout, 'data'), closed]);
+    return output.stdout;
+  }
   try {
     return await observe(sample, {
-      ready: async () => void (await Promise.race([isReady.promise, closed])),
+      ready: async () => void (await printed((stdout) => ready.test(stdout))),
+      output: printed,
+      act: (action) => server!.act(action),
       async shell(command) {
         const env = { PATH: process.env.PATH, APP: `127.0.0.1:${variables.PORT}` };
         return (await promisify(execFile)('sh', ['-c', `${command}; true`], { env })).stdout;

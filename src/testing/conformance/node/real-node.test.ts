@@ -6,9 +6,11 @@ import { freePorts } from '../../free-ports.ts';
 import { inSimulator } from './in-simulator.ts';
 import { onRealNode } from './on-real-node.ts';
 import { canRunDatabases, type Databases, startDatabases } from './real-databases.ts';
-import { needsDatabase, readSamples } from './sample-program.ts';
+import { RealServer } from './real-server.ts';
+import { databasesOf, needsDatabase, readOutages, readSamples } from './sample-program.ts';
 
 const samples = readSamples();
+const SIDE_BY_SIDE = 6;
 
 async function compare(sample, addresses = {}) {
   const port = await freePorts(2);
@@ -16,6 +18,23 @@ async function compare(sample, addresses = {}) {
   const real = await onRealNode(sample, { ...variables, ...addresses });
   expect(real.stdout + real.errors).not.toBe('');
   expect(await inSimulator(sample, variables)).toEqual(real);
+}
+
+/** Runs a program beside a real server of its own. */
+async function realOutage(sample, databases, PORT) {
+  const [kind] = databasesOf(sample);
+  const command = {
+    argv: [process.execPath, '-e', sample.files['server.js']],
+    options: { env: { PORT } },
+    ready: 'ready',
+  };
+  const server = kind ? await databases.startAnother(kind, PORT) : new RealServer(command);
+  try {
+    if (!kind) await server.act('start');
+    return await onRealNode(sample, { PORT }, undefined, server);
+  } finally {
+    await server.act('stop');
+  }
 }
 
 describe.skipIf(process.platform !== 'linux')('a program behaves as on real Node.js', () => {
@@ -29,6 +48,31 @@ describe.skipIf(process.platform !== 'linux')('a program behaves as on real Node
     afterAll(() => databases?.stop());
 
     it.each(samples.filter(needsDatabase))('$name', (sample) => compare(sample, databases.variables));
+
+    describe('whose server stops, restarts or falls silent', () => {
+      const outages = readOutages();
+      const results = new Map();
+      // The real programs mostly wait, so several run side by side.
+      beforeAll(async () => {
+        const first = await freePorts(outages.length);
+        const waiting = outages.entries();
+        const work = async () => {
+          for (const [index, sample] of waiting) {
+            const PORT = String(first + index);
+            results.set(sample, { PORT, real: await realOutage(sample, databases, PORT) });
+          }
+        };
+        await Promise.all(Array.from({ length: SIDE_BY_SIDE }, work));
+      }, 600_000);
+
+      it.each(outages)('$name', async (sample) => {
+        const { PORT, real } = results.get(sample);
+        expect(real.stdout).toMatch(/^server: /m);
+        // The harness kills a real program that hangs.
+        expect(real.exitCode).toBeLessThan(128);
+        expect(await inSimulator(sample, { PORT })).toEqual(real);
+      });
+    });
   });
 });
 
