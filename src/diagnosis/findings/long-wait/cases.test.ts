@@ -161,6 +161,15 @@ testSentences([
     says: /The removed task s\.1 on node\d has not exited on SIGTERM/,
   },
   {
+    name: 'a shell keeps the stop signal from its server',
+    moves: [
+      docker('service create -q --name s redis sh -c redis-server'),
+      docker('service update -d --force s'),
+      'wait 7',
+    ],
+    says: /has not exited on SIGTERM.*The signal went to the shell/s,
+  },
+  {
     name: 'a rotation waits for a node that is Down',
     moves: ['!power-off node5', 'wait 20', docker('swarm ca --rotate -d'), 'wait 60'],
     says: /The rotation of the root certificate cannot finish without node5.*Bring node5 back/,

@@ -88,6 +88,16 @@ testSentences(
       /^Your request to localhost:90 was refused\. The program listens only on 127\.0\.0\.1/,
     ]),
     [
+      'a server listens on its own name',
+      [
+        docker('network create -d overlay back'),
+        docker('service create -q --name a --hostname self --network back -p 90:6379 redis --bind self'),
+        'wait 5',
+        'node1: curl localhost:90',
+      ],
+      /^Your request to localhost:90 was refused\. The program listens only on 10\.0\.1\.\d+, and/,
+    ],
+    [
       'a quoted command has a password',
       [docker('service create -d --name a redis "redis-server --requirepass apple"'), 'wait 20'],
       /^a\.1 cannot be started\. The quoted "redis-server …"/,
