@@ -208,6 +208,7 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
     context,
     options.filter(
       (name) =>
+        !/^tcp[-_]keepalives[-_](idle|interval|count)$/.test(name) &&
         !/^(port|datadir|listen[-_]addresses|bind[-_]address)$/.test(name) &&
         !isSimulated(flavour, name.replaceAll('-', '_')),
     ),
