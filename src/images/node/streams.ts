@@ -2,7 +2,7 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { type FlowResult, textRequest } from '../../engine/runtime/sockets.ts';
 import { type Bytes, bytesOf, textOf } from '../../lib/bytes.ts';
-import { gapIn } from '../servers/gap-sentence.ts';
+import { gapIn } from '../../lib/gap-sentence.ts';
 import { parseRequest, responseText, sendReply } from '../servers/raw-http.ts';
 import type { GuestEvent } from './bridge.ts';
 import type { Run } from './process-state.ts';

@@ -1,7 +1,7 @@
 /** Runs Redis's commands, and has those that concern the server and transactions. */
 
+import { gapSentence } from '../../lib/gap-sentence.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
-import { gapSentence } from '../servers/gap-sentence.ts';
 import { imageVersion } from '../servers/http-server.ts';
 import { type Client, clientOf, protocolOf, type RedisState } from './clients.ts';
 import { COLLECTION_COMMANDS } from './collections.ts';

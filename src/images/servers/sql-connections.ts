@@ -41,7 +41,7 @@ export function receive(serving: Serving, incoming: IncomingRequest): void {
   context.files.stat(server.file);
   stream.wire.input += request.bytes;
   wake(serving, id);
-  serve(serving);
+  answerPending(serving);
 }
 
 function receiveText(serving: Serving, { connection: id, request, peer, hold }: IncomingRequest): void {
@@ -64,7 +64,7 @@ function receiveText(serving: Serving, { connection: id, request, peer, hold }: 
     return respond(serving, id, refusal.code === '28P01' ? { ...refusal, mysql: undefined } : refusal, !isCheck);
   }
   enqueue(serving, id, hold, script);
-  serve(serving);
+  answerPending(serving);
 }
 
 function respond(serving: Serving, id: number, answer: SqlAnswer, isLogged = true): void {
@@ -138,7 +138,7 @@ function forget({ server }: Serving, id: number): void {
 export function disconnect(serving: Serving, id: number): void {
   if (serving.server.pending.length > 0) serving.context.files.stat(serving.server.file);
   forget(serving, id);
-  serve(serving);
+  answerPending(serving);
 }
 
 function cancel({ server }: Serving, id: number): void {
@@ -156,11 +156,17 @@ export function shutDown(serving: Serving): void {
   for (const id of [...serving.server.streams.keys()]) terminate(serving, id);
 }
 
-/** Answers the pending requests until each of them has to wait. */
+/** Handles the timer. */
 export function serve(serving: Serving): void {
   const { context, server } = serving;
   if (server.pending.length > 0) context.files.stat(server.file);
   if (context.now >= (server.sweepsAt ?? Number.POSITIVE_INFINITY)) sweep(serving);
+  answerPending(serving);
+}
+
+/** Answers the pending requests until each of them has to wait. The caller has touched the data file. */
+function answerPending(serving: Serving): void {
+  const { context, server } = serving;
   for (let i = 0; i < server.pending.length && context.now >= server.busyUntil; i++) {
     const request = server.pending[i]!;
     const { id, isHeld, script } = request;

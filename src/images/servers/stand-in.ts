@@ -9,6 +9,7 @@ import type { Dependency } from '../../docker/behaviour/settings.ts';
 import type { ContainerConfig } from '../../engine/runtime/container.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
+import { gapSentence } from '../../lib/gap-sentence.ts';
 import { selfSigned } from '../../lib/tls/pem.ts';
 import { isUsersOwn } from '../catalogue/example-images.ts';
 import { metadataOfImage, originOf } from '../catalogue/metadata.ts';
@@ -17,7 +18,6 @@ import { addressesInArguments, listenAt } from './bind-address.ts';
 import { MYSQL } from './database-images.ts';
 import { HEALTH_PATH, reportFailure } from './dependency-calls.ts';
 import { RELAY_PORT, relayResponse, socketMounts } from './docker-socket.ts';
-import { gapSentence } from './gap-sentence.ts';
 import {
   endsOnSignal,
   GATEWAYS,

@@ -1,5 +1,5 @@
 /** What both protocols say about an outcome. */
-import { gapSentence } from '../../servers/gap-sentence.ts';
+import { gapSentence } from '../../../lib/gap-sentence.ts';
 import type { Failure, Success } from './backend.ts';
 
 /** The client's host finds the sentence in the bytes, and logs it. */
