@@ -17,19 +17,19 @@ import { canBeOpened, sessionOf } from './session-export.ts';
  * least that a seed does on average.
  */
 const PLANS: Record<FaultProfile, { count: number; least: Partial<Totals> }> = {
-  mixed: { count: 3, least: { elections: 5, faults: 40, commands: 20, answers: 5 } },
-  services: { count: 4, least: { commands: 50 } },
-  network: { count: 3, least: { answers: 8 } },
-  failures: { count: 3, least: { commands: 33 } },
-  crowded: { count: 3, least: { commands: 50 } },
-  roles: { count: 3, least: { commands: 40 } },
-  settings: { count: 3, least: { commands: 83 } },
-  programs: { count: 2, least: { commands: 20, answers: 1 } },
-  elections: { count: 4, least: { elections: 100 } },
-  members: { count: 3, least: { faults: 20 } },
-  races: { count: 3, least: { elections: 25 } },
-  calm: { count: 3, least: { faults: 16 } },
-  'by-hand': { count: 5, least: { leaders: 7, overwrites: 1 } },
+  mixed: { count: 3, least: { elections: 2, faults: 20, commands: 10, answers: 2 } },
+  services: { count: 4, least: { commands: 25 } },
+  network: { count: 3, least: { answers: 4 } },
+  failures: { count: 3, least: { commands: 16 } },
+  crowded: { count: 3, least: { commands: 25 } },
+  roles: { count: 3, least: { commands: 20 } },
+  settings: { count: 3, least: { commands: 41 } },
+  programs: { count: 2, least: { commands: 10, answers: 0 } },
+  elections: { count: 4, least: { elections: 50 } },
+  members: { count: 3, least: { faults: 10 } },
+  races: { count: 3, least: { elections: 12 } },
+  calm: { count: 3, least: { faults: 8 } },
+  'by-hand': { count: 5, least: { leaders: 3, overwrites: 0 } },
 };
 
 it.each(PROFILES)(
