@@ -55,6 +55,8 @@ app.listen(3000);`,
   );
   if (!screen.includes('"hello"')) throw new Error(screen);
   await swarm.traffic(PER_SECOND, 'node1:8080');
+  // This opens the pools, and warms up.
+  await swarm.time.advance(PART_SECONDS);
   const speeds: number[] = [];
   for (let part = 0; part < PARTS; part++)
     speeds.push((PART_SECONDS * 1000) / (await processorMs(() => swarm.time.advance(PART_SECONDS))));

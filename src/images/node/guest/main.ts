@@ -5,8 +5,10 @@ import './core/stack-traces.ts';
 import './globals.ts';
 import { deliver, rejected } from './core/loop.ts';
 import { loadModule, resolveModule } from './loader/es-modules.ts';
-import { findProvided, loadProvided } from './loader/resolve.ts';
+import { findProvided, getBuiltinModule, loadProvided } from './loader/resolve.ts';
 import './loader/start.ts';
+
+Object.assign(process, { getBuiltinModule });
 
 const preload = (specifier: string): void => void loadProvided(findProvided(specifier, '/')!);
 

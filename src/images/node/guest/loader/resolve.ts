@@ -91,3 +91,9 @@ export function loadProvided(name: string): object {
     builtIns.set(module, fillRealNames(module, Object.hasOwn(BUILT_IN, module) ? library<object>(module) : {}));
   return builtIns.get(module)!;
 }
+
+/** `process.getBuiltinModule`. */
+export function getBuiltinModule(name: string): object | undefined {
+  const module = name.replace(/^node:/, '');
+  return isRealModule(module) ? loadProvided(`node:${module}`) : undefined;
+}

@@ -6,8 +6,6 @@ import { call, handlers, library, started } from '../core/host.ts';
 import { defineLazily } from '../core/lazy.ts';
 import { later, nextTick } from '../core/loop.ts';
 import { gap } from '../gaps.ts';
-import { loadProvided } from '../loader/resolve.ts';
-import { isRealModule } from '../real-names.ts';
 import { SIGNALS } from './signals.ts';
 import { inputStream, OutputStream } from './standard-streams.ts';
 
@@ -80,10 +78,6 @@ const process = Object.assign(emitter, {
       call('write', 'stderr', `(node:${started.pid}) ${error}\n`);
       process.emit('warning', error);
     });
-  },
-  getBuiltinModule(name: string): object | undefined {
-    const module = name.replace(/^node:/, '');
-    return isRealModule(module) ? loadProvided(`node:${module}`) : undefined;
   },
   loadEnvFile(path = '.env'): void {
     const text = library<typeof import('node:fs')>('fs').readFileSync(path, 'utf8');
