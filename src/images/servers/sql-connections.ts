@@ -123,7 +123,8 @@ function close(serving: Serving, id: number, reason?: Failure): void {
   const wire = server.streams.get(id)?.wire;
   if (wire && reason) protocolOf(serving).refuse(wire, reason);
   if (typeof wire?.end === 'object') log(serving, wire.end);
-  if (wire?.output) context.sockets.write(id, wire.output, wire.summary);
+  // A client's goodbye is answered too, with no bytes. It would otherwise count as a failed request.
+  if (wire?.end) context.sockets.write(id, wire.output, wire.summary);
   context.sockets.hangUp(id, 'server');
   forget(serving, id);
 }

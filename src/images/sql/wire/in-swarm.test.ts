@@ -24,12 +24,13 @@ describe.each([
       'app/Dockerfile': `FROM node:26-alpine\nWORKDIR /app\nRUN npm install ${name}\nCOPY . .\nCMD ["node", "app.js"]\n`,
       'app/app.js': `const login = { host: 'db', password: process.env.DB_PASSWORD };
         const db = ${pool};
-        async function hit(isFirst) {
-          await db.query(isFirst ? 'CREATE TABLE hits (n int)' : 'INSERT INTO hits VALUES (1)');
+        async function hit(url) {
+          if (url === '/end') return db.end();
+          await db.query(url === '/new' ? 'CREATE TABLE hits (n int)' : 'INSERT INTO hits VALUES (1)');
           return ${count};
         }
         require('http').createServer(async ({ url }, response) =>
-          response.end(String(await hit(url === '/new').catch((error) => ((response.statusCode = 500), error.code)))),
+          response.end(String(await hit(url).catch((error) => ((response.statusCode = 500), error.code)))),
         ).listen(3000);`,
     };
     const swarm = await createSwarm({ start: '1+1', files });
@@ -60,6 +61,13 @@ describe.each([
     expect(Number(await run('curl -s node1:8080'))).toBeGreaterThan(40);
     await swarm.time.look(then);
     expect((await swarm.snapshot()).network.connections).toEqual(before);
+  });
+
+  it('says goodbye without a failed request', async () => {
+    const { swarm, run } = await deployed();
+    await run('curl -s node1:8080/end');
+    const { connections } = (await swarm.snapshot()).network;
+    expect(connections.find(({ target }) => target.port === port)).toMatchObject({ failed: 0 });
   });
 
   it('has its wrong password explained, although it sends only a hash', async () => {
