@@ -6,6 +6,7 @@ export default defineConfig({
   ...journeys,
   testDir: 'e2e/components',
   testMatch: '*.component.ts',
+  snapshotPathTemplate: 'e2e/screenshots/{arg}{ext}',
   // The tests of a file share one page, and always in the same order.
   fullyParallel: false,
   use: { ...journeys.use, viewport: { width: 1366, height: 650 } },

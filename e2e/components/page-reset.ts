@@ -49,11 +49,20 @@ export function installPageReset(): void {
     async reset(start, clients, view) {
       const [cluster, activity] = [clusterStore(), activityStore()];
       localStorage.clear();
+      document.adoptedStyleSheets = [];
+      scrollTo(0, 0);
+      // After a key, the page would pass the focus on when the old cluster's elements go.
+      dispatchEvent(new PointerEvent('pointerdown'));
       cluster.getState().select(null);
       cluster.getState().setTheme(matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
       for (const store of stores) {
-        // A store with `default` holds code that has arrived.
-        if (store === (cluster as unknown) || store === activity || 'default' in store.getState()) continue;
+        // One with `default` holds code that has arrived, and a closing panel gives its `strips` back itself.
+        if (
+          store === (cluster as unknown) ||
+          store === activity ||
+          ['default', 'strips'].some((field) => field in store.getState())
+        )
+          continue;
         store.setState(loaded.get(store) ?? store.getInitialState(), true);
       }
       const { speed, autoSlow, pace } = (loaded.get(cluster as never) as unknown as ClusterState).time;

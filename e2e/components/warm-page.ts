@@ -2,7 +2,7 @@
  * The fixture of component tests. The tests of a file share one loaded page, whose engine makes a new cluster for each.
  * `README.md` says how to write one.
  */
-import { test as base, expect, type Locator, type Page } from '@playwright/test';
+import { test as base, expect, type Page } from '@playwright/test';
 import { defaultScenario } from '../../src/content/scenarios/scenarios.ts';
 import type { Snapshot } from '../../src/protocol/snapshot.ts';
 import type { OpeningClients } from '../../src/protocol/worker-messages.ts';
@@ -10,6 +10,7 @@ import type { Swarmscope } from '../../src/ui/app/scripting.ts';
 import { SwarmPage, type viewNames } from '../support/swarm-page.ts';
 import { installPageReset } from './page-reset.ts';
 
+export { button } from '../support/button.ts';
 export { expect };
 
 const VIEW_IDS = {
@@ -63,7 +64,7 @@ export class WarmPage extends SwarmPage {
   }
 
   /** Follows the system's theme, as the page does until the user chooses one. */
-  async useTheme(colorScheme: 'light' | 'dark'): Promise<void> {
+  async setTheme(colorScheme: 'light' | 'dark'): Promise<void> {
     await this.page.emulateMedia({ colorScheme });
     await expect(this.page.locator('html')).toHaveAttribute('data-theme', colorScheme);
     await this.painted();
@@ -71,6 +72,11 @@ export class WarmPage extends SwarmPage {
 
   async fault(...words: Parameters<Swarmscope['fault']>): Promise<void> {
     expect(await this.page.evaluate((all) => window.swarmscope.fault(...all), words)).toMatchObject({ ok: true });
+  }
+
+  /** Lets time run by the wall clock, for what moves only then. */
+  play(): Promise<void> {
+    return this.page.evaluate(() => window.swarmscope.time.play());
   }
 
   /** Text crosses from the page four times as fast as an object. */
@@ -120,6 +126,3 @@ export const test = base.extend<{ swarm: WarmPage; language: 'en' | 'de' }>({
   page: ({ swarm }, use) => use(swarm.page),
   context: ({ swarm }, use) => use(swarm.page.context()),
 });
-
-export const button = (scope: Page | Locator, name: string | RegExp): Locator =>
-  scope.getByRole('button', { name, exact: true });

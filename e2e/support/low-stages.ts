@@ -21,7 +21,12 @@ export const lowStages: readonly LowStage[] = [
 /** Gives the picture this size, whatever the layout around it. Returns the size as text. */
 export async function resizeStage(page: Page, { width, height }: Omit<LowStage, 'mayScroll'>): Promise<string> {
   await page.setViewportSize({ width, height: 1000 });
-  await page.addStyleTag({ content: `#stage { height: ${height}px !important; min-height: 0 !important; }` });
-  await page.evaluate(() => window.swarmscope.painted());
+  await page.evaluate((rule) => {
+    // Unlike a style element, this sheet is gone when a warm page is reset.
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(rule);
+    document.adoptedStyleSheets = [sheet];
+    return window.swarmscope.painted();
+  }, `#stage { height: ${height}px !important; min-height: 0 !important; }`);
   return `${width}x${height}`;
 }
