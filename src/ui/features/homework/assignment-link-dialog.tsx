@@ -1,28 +1,14 @@
-/** Opens the assignment, lesson or lab sheet that the page's URL holds or names, and reports a failure. */
+/** Shows the progress of opening what the URL links to, and reports a failure. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { Failure } from '../../player/controls/failure.tsx';
-import { readLinkedAssignment } from '../../player/homework/assignment-transfer.ts';
-import { openAssignment } from '../../player/homework/open-assignment.ts';
-import { openSheetText } from '../../player/sheet/received-sheet.ts';
-import { resumeSavedCopy } from '../../player/sheet/sheet-activity.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { closeDialog, openDialog } from '../../state/dialog.ts';
-import { assignmentInUrl, urlWithoutAssignment } from '../../state/requested-session.ts';
-import { openFromAddress } from './linked-lesson.ts';
-
-/** Removes the link from the URL, so that a reload continues the work and the same link can be pasted again. */
-function removeLinkFromUrl(): void {
-  history.replaceState(history.state, '', urlWithoutAssignment(location.href));
-}
-
-function close(): void {
-  removeLinkFromUrl();
-  closeDialog();
-}
+import { assignmentInUrl } from '../../state/requested-session.ts';
+import { closeLink, openLink, removeLinkFromUrl } from './open-link.ts';
 
 function showOpenDialog(): void {
   removeLinkFromUrl();
@@ -47,22 +33,7 @@ export default function AssignmentLinkDialog(): JSX.Element {
     if (!linked) return closeDialog();
     if (unsupportedMessage) return;
     const request = new AbortController();
-    readLinkedAssignment(linked, location.href, request.signal)
-      .then(
-        (content) => {
-          if (request.signal.aborted) return;
-          close();
-          if ('sheet' in content) void openSheetText(content.sheet, { address: content.address });
-          else if ('packed' in linked) openAssignment(content.assignment, content.origin);
-          else void openFromAddress(content.assignment, content.origin);
-        },
-        async (error: Error) => {
-          // If the address cannot be read, a copy that was saved earlier opens instead.
-          const hasResumed = 'address' in linked && (await resumeSavedCopy(linked.address, request.signal, close));
-          if (!hasResumed) throw error;
-        },
-      )
-      .catch((error: Error) => request.signal.aborted || setFailure(error.message));
+    openLink(linked, request.signal).catch((error: Error) => request.signal.aborted || setFailure(error.message));
     return () => request.abort();
   }, [linked, unsupportedMessage]);
   const message = unsupportedMessage ?? failure;
@@ -71,7 +42,7 @@ export default function AssignmentLinkDialog(): JSX.Element {
   const isAssignment = linked && 'packed' in linked;
   const failureTitle = isAssignment ? t`The assignment could not be opened` : t`The link could not be opened`;
   return (
-    <Dialog title={message ? failureTitle : t`Loading…`} onClose={close}>
+    <Dialog title={message ? failureTitle : t`Loading…`} onClose={closeLink}>
       <Failure message={message} />
       {failure && (
         <div className="flex flex-wrap gap-2">
