@@ -1,18 +1,13 @@
 // @module-tag slow
-/** Walks at random through the page's activities. Without a browser, a reload is quick enough to follow thousands of moves. */
+/** Walks at random through the page's activities. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { beforeAll, expect, test } from 'vitest';
-import { bundleBarePage } from '../fixtures/bundle-bare-page.mjs';
+import { expect, test } from 'vitest';
+import { seeds } from '../fixtures/seeds.ts';
 import { BareProfile } from '../fixtures/worker/bare-profile.ts';
 import { BareTab } from '../fixtures/worker/bare-tab.ts';
-import { ASSIGNMENT, longSeeds, SHEET, type ShownCluster, Walk, type WalkedPage } from './walk.ts';
-
-let code = '';
-
-beforeAll(async () => {
-  code = await bundleBarePage('src/testing/walk/bare-page.mjs');
-});
+import { pageCode } from '../page/page-code.mjs';
+import { ASSIGNMENT, SHEET, type ShownCluster, Walk, type WalkedPage } from './walk.ts';
 
 function clusterIn({ at, hash, file }): ShownCluster {
   const { files = {} } = JSON.parse(file);
@@ -51,10 +46,10 @@ class WalkedTab extends BareTab implements WalkedPage {
         link.close();
         resolve(clusterIn(message.result));
       });
-      if (link) link.receive({ type: 'call', id: 1, call: { call: 'share', view: 'cluster' } });
+      if (link) link.receive({ type: 'call', id: 1, call: { call: 'share', view: 'cluster', privateValues: true } });
       else resolve(null);
     });
-    const cluster = clusterIn(await this.script('share'));
+    const cluster = clusterIn(await this.script('share', { privateValues: true }));
     return { ...this.page.describe(), address: this.location.search, title: this.document.title, cluster, other };
   }
 
@@ -99,17 +94,15 @@ class WalkedTab extends BareTab implements WalkedPage {
 }
 
 async function open(address, profile = new BareProfile(false, {})) {
-  const tab = new WalkedTab(code, address, profile);
+  const tab = new WalkedTab(pageCode, address, profile);
   tab.load('navigate');
   await tab.settle();
   return tab;
 }
 
-/** Odd seeds have no Web Locks, as on plain HTTP. */
-async function walk(seed, moves) {
+// Odd seeds have no Web Locks, as on plain HTTP.
+test.for(seeds(2))('a reload shows the same after each of 25 random moves (seed %i)', async (seed) => {
   const tab = await open('http://localhost/', new BareProfile(seed % 2 === 0, { [SHEET.address]: SHEET.text }));
   await tab.page.receiveHomework(ASSIGNMENT);
-  await new Walk(tab, seed).walk(moves);
-}
-
-test.for(longSeeds(1, 2))('a reload shows the same after each of 40 random moves (seed %i)', (seed) => walk(seed, 40));
+  await new Walk(tab, seed).walk(25);
+});

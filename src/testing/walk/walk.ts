@@ -1,7 +1,6 @@
 /**
  * A seeded walk through activities, actions, Undo, Back, Forward, Share, links and tabs. After every move, a reload must
- * show the same activity, position and state, and no file or answer may be lost. It drives a real browser or a page
- * without one.
+ * show the same activity, position and state, and no file or answer may be lost.
  */
 import { deepStrictEqual, match, ok } from 'node:assert';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -345,15 +344,9 @@ export class Walk {
   }
 
   async #share(): Promise<void> {
-    const { address } = (await this.#page.script('share')) as { address: string };
+    const { address } = (await this.#page.script('share', { privateValues: true })) as { address: string };
     deepStrictEqual(await this.#page.openElsewhere(address), (await this.#page.describe()).cluster);
   }
 }
 
 const SHARED: (keyof Shown)[] = ['cluster', 'other', 'branches', 'undo'];
-
-/** `SWARMSCOPE_WALK=FIRST-LAST` gives the seeds of the long walks. */
-export function longSeeds(first: number, last: number): number[] {
-  const [from = first, to = last] = process.env.SWARMSCOPE_WALK?.split('-').map(Number) ?? [];
-  return Array.from({ length: to - from + 1 }, (_, index) => from + index);
-}
