@@ -1,5 +1,4 @@
-// Browser tests: real Chromium on the built page, served as static files. Virtual time is advanced, never slept for.
-// A tag at the end of a title names the test's tier: `@medium` or `@long`. Any other test is slow (see docs/testing.md).
+// Journeys: real Chromium on the built page, served as static files. Virtual time is advanced, never slept for.
 import { defineConfig } from '@playwright/test';
 import { workers } from './src/tooling/testing/workers.mjs';
 
@@ -11,8 +10,8 @@ export default defineConfig({
   outputDir: 'test-results',
   fullyParallel: true,
   workers,
-  // Generous, because shared machines can stall for seconds.
-  timeout: 120_000,
+  // Only catches hangs. On a busy machine, a journey can take five times as long as on a quiet one.
+  timeout: 300_000,
   snapshotPathTemplate: '{testDir}/screenshots/{arg}{ext}',
   expect: {
     timeout: 20_000,

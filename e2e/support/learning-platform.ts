@@ -1,4 +1,4 @@
-/** A learning platform on loopback. It serves a SCORM package below a long path, and plays it in a frame with `scorm-again` or the model of Moodle. */
+/** A learning platform on loopback. It serves a SCORM package below a long path, and plays it in a frame with `scorm-again`. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage } from 'node:http';
@@ -14,11 +14,8 @@ export type Tracking = Record<string, string>;
 export interface LearningPlatform {
   /** The address of the package's own page. */
   launchPage: string;
-  /**
-   * The address of the page that plays the package for a student. With `popup`, its button opens the package in a window.
-   * With `moodle`, the values go to `window.moodleServer` while the browser is online.
-   */
-  player(student: string, how?: 'frame' | 'popup' | 'moodle'): string;
+  /** The address of the page that plays the package for a student. */
+  player(student: string): string;
   /** The values that each student's runtime has committed last. A test may change it between visits. */
   records: Map<string, Tracking>;
   /** While this is true, commits fail. */
@@ -32,7 +29,6 @@ declare global {
   interface Window {
     /** The calls that the package has made, and those after which the runtime had an error. */
     scormLog: { calls: string[]; errors: string[] };
-    moodleServer: Tracking;
   }
 }
 
@@ -46,17 +42,7 @@ const PAGE_START =
 const frameOf = (launch: string): string =>
   `<iframe name="sco" title="Activity" src="${launch}" style="display:block;border:0;width:100vw;height:100vh"></iframe>`;
 
-async function moodlePage(data: Tracking, launch: string): Promise<string> {
-  const { default: ts } = await import('typescript');
-  const source = readFileSync('src/testing/classroom/moodle-runtime.ts', 'utf8');
-  return `${PAGE_START}<script type="module">${ts.transpile(source, { target: ts.ScriptTarget.ESNext })}
-  window.moodleServer = ${JSON.stringify(data)};
-  window.API = new MoodleRuntime(moodleServer);
-  API.fate = () => (navigator.onLine ? 'stored' : 'lost');
-</script>${frameOf(launch)}`;
-}
-
-function playerPage(student: string, data: Tracking, launch: string, isPopup: boolean): string {
+function playerPage(student: string, data: Tracking, launch: string): string {
   const settings = { lmsCommitUrl: `/commit?student=${encodeURIComponent(student)}`, dataCommitFormat: 'flattened' };
   return `${PAGE_START}<script src="/runtime.js"></script><script>
   const runtime = new Scorm12API(${JSON.stringify({ ...settings, logLevel: 5 })});
@@ -70,7 +56,7 @@ function playerPage(student: string, data: Tracking, launch: string, isPopup: bo
       if (runtime.LMSGetLastError() !== '0') scormLog.errors.push(name + '(' + values + '): ' + runtime.LMSGetLastError());
       return result;
     };
-</script>${isPopup ? `<button onclick="window.open('${launch}')">Enter</button>` : frameOf(launch)}`;
+</script>${frameOf(launch)}`;
 }
 
 export async function startPlatform(zip: Uint8Array): Promise<LearningPlatform> {
@@ -96,8 +82,7 @@ export async function startPlatform(zip: Uint8Array): Promise<LearningPlatform> 
         'cmi.core.student_name': student,
         'cmi.student_data.mastery_score': mastery,
       };
-      if (searchParams.get('how') === 'moodle') return ['text/html', await moodlePage(data, launch)];
-      return ['text/html', playerPage(student, data, launch, searchParams.get('how') === 'popup')];
+      return ['text/html', playerPage(student, data, launch)];
     }
     const file = pathname.startsWith(CONTENT) ? files[pathname.slice(CONTENT.length)] : undefined;
     if (!file) platform.missing.push(pathname);
@@ -113,7 +98,7 @@ export async function startPlatform(zip: Uint8Array): Promise<LearningPlatform> 
   const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const platform: LearningPlatform = {
     launchPage: origin + launch,
-    player: (student, how = 'frame') => `${origin}/player?${new URLSearchParams({ student, how })}`,
+    player: (student) => `${origin}/player?${new URLSearchParams({ student })}`,
     records: new Map(),
     isDown: false,
     missing: [],

@@ -1,5 +1,5 @@
 /** Serves a build to the browser tests. `vite preview` would compress every file again for every test. */
-import { readRelease, startStaticHost } from './static-host.ts';
+import { BUILD, readRelease, startStaticHost } from './static-host.ts';
 
 const host = await startStaticHost({ folder: '/', port: Number(process.argv[2]) });
-host.deploy(readRelease(process.env.SWARMSCOPE_BUILD ?? 'dist'));
+host.deploy(readRelease(BUILD));

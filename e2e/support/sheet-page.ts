@@ -43,8 +43,3 @@ export async function press(swarm: SwarmPage, card: Locator, name: string | RegE
   await button(card, name).click();
   await finish(swarm, card);
 }
-
-export async function option(page: Page, name: string): Promise<void> {
-  await button(page, 'Sheet options').click();
-  await page.getByRole('menuitem', { name }).click();
-}

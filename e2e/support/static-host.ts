@@ -4,7 +4,10 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { extname, join, sep } from 'node:path';
+import { extname, join, resolve, sep } from 'node:path';
+
+/** The folder of the build that the tests use. */
+export const BUILD = resolve(process.env.SWARMSCOPE_BUILD ?? 'dist');
 
 /** The files of a site by their paths. */
 export type Release = ReadonlyMap<string, Buffer>;
@@ -13,8 +16,6 @@ export interface StaticHost {
   address: string;
   /** Replaces the whole site. */
   deploy(release: Release): void;
-  /** Resolves when the path is requested. The request stays unanswered until the returned function is called. */
-  hold(path: string): Promise<() => void>;
   close(): void;
 }
 
@@ -33,7 +34,6 @@ export const TYPES: Readonly<Record<string, string>> = {
 /** With `dropsHtml`, it redirects `NAME.html` to `NAME`, as some hosts do. */
 export async function startStaticHost({ folder = '/course/', port = 0, dropsHtml = false } = {}): Promise<StaticHost> {
   let site: Release = new Map();
-  const held = new Map<string, (answer: () => void) => void>();
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://host');
     if (dropsHtml && pathname.endsWith('.html'))
@@ -42,13 +42,9 @@ export async function startStaticHost({ folder = '/course/', port = 0, dropsHtml
     const path = dropsHtml && extname(name) === '' ? `${name}.html` : name;
     const file = site.get(path);
     const type = TYPES[extname(path)] ?? 'application/octet-stream';
-    const answer = (): void => {
-      if (file) response.writeHead(200, { 'Content-Type': type, 'Cache-Control': 'max-age=600' }).end(file);
-      else response.writeHead(404).end();
-    };
-    const onHold = held.get(path);
-    if (held.delete(path)) onHold!(answer);
-    else answer();
+
+    if (file) response.writeHead(200, { 'Content-Type': type, 'Cache-Control': 'max-age=600' }).end(file);
+    else response.writeHead(404).end();
   });
   await once(server.listen(port, '127.0.0.1'), 'listening');
   return {
@@ -56,7 +52,6 @@ export async function startStaticHost({ folder = '/course/', port = 0, dropsHtml
     deploy: (release) => {
       site = release;
     },
-    hold: (path) => new Promise((resolve) => held.set(path, resolve)),
     close: () => server.close().closeAllConnections(),
   };
 }

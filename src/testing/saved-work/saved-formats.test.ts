@@ -1,7 +1,7 @@
 // @module-tag slow
 /**
  * Links, session files, lessons and autosaves of earlier releases replay to the state that was saved.
- * `e2e/saved-formats.spec.ts` opens all kinds in the page.
+ * `../page/saved-samples.test.ts` checks what the page adds.
  */
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';

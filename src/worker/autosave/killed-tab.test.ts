@@ -1,7 +1,7 @@
 // @module-tag slow
 /**
  * Kills a tab at random points of one session: during a command, a write or a reopening. Everything that was
- * acknowledged must survive. `e2e/autosave.spec.ts` does the same to real tabs, a few times.
+ * acknowledged must survive. `e2e/journeys/saved-work.spec.ts` kills a real tab.
  */
 import { expect, test } from 'vitest';
 import { Disk, random, start, Tab } from '../../testing/fixtures/worker/fake-tab.ts';
