@@ -54,7 +54,7 @@ async function rest() {
   else {
     const env = { SWARMSCOPE_CHROMIUM: chromium.path };
     tallies.push(await browserTests('components', ['--config=playwright.components.config.ts'], { env }));
-    tallies.push(await browserTests('journeys', ['--grep-invert=@long'], { env }));
+    tallies.push(await browserTests('journeys', [], { env }));
   }
   tallies.push(await otherBrowsers());
 }
