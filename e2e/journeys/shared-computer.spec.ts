@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { HomeworkPage } from '../support/homework-page.ts';
 import { LessonColumn } from '../support/lesson-column.ts';
+import { showOpen } from '../support/open.ts';
 import { type SwarmPage, test } from '../support/swarm-page.ts';
 
 const LESSON = `---
@@ -74,6 +75,62 @@ test("restoring, restarting and Show me keep the student's files", async ({ swar
   await lesson.next.click();
   await lesson.button('Repeat this lesson').click();
   await expect(lesson.region).toContainText('node1:~/my-files/own.yml');
+});
+
+test('the next student finds nothing of the previous one, who loses nothing', async ({ swarm, page }) => {
+  const homework = await beginHomework(swarm);
+  const terminal = await swarm.openTerminal('node1');
+  const unsaved = page.getByRole('complementary', { name: 'Unsaved text' });
+  const autosaves = page
+    .getByRole('region', { name: 'My work' })
+    .getByRole('listitem')
+    .filter({ hasNotText: 'This tab shows it' });
+  await terminal.enter('docker service scale -d web=3 > solution');
+  await homework.lesson.advanceUntilDone();
+  await terminal.enter('nano draft');
+  await page.locator('.cm-content').fill('web=3');
+  await homework.lesson.button('Leave the lesson').click();
+  await homework.openFromLearn('Scaling');
+  await homework.enterName('Grace Hopper');
+  await expect(homework.dialog).toContainText('Points: 0 of 3 (0%)');
+  await homework.button('Close').click();
+  await expect.poll(async () => (await swarm.snapshot()).machines.length).toBe(5);
+  await terminal.enter('history; cat solution; touch grace');
+  await terminal.expectText('No such file');
+  expect(await terminal.text()).not.toContain('web=3');
+  await expect(unsaved).toBeHidden();
+  await homework.openFromLearn('Scaling');
+  await homework.take('Scaling');
+  await homework.lesson.button('Leave the lesson').click();
+  await showOpen(page);
+  await expect(autosaves, 'only the cluster that Grace has just left').toHaveCount(1);
+  await page.keyboard.press('Escape');
+
+  await homework.openFromLearn('Scaling');
+  await homework.button('Continue as Ada Lovelcae').dblclick();
+  await expect(homework.name).toHaveValue('Ada Lovelcae');
+  await homework.name.fill('Ada Lovelace');
+  await homework.name.press('Enter');
+  await homework.button('Correct my name').click();
+  const result = JSON.parse((await homework.handIn()).text);
+  expect(result).toMatchObject({ name: 'Ada Lovelace', formerNames: ['Ada Lovelcae'], percent: 100 });
+  await homework.button('Close').click();
+  await expect(unsaved).toContainText('draft');
+  await showOpen(page);
+  await expect(autosaves).toHaveCount(3);
+  await autosaves.nth(1).getByRole('button').first().click();
+  await terminal.expectText('Cluster restored');
+  await expectFiles(swarm, 'solution', ['web scaled to 3']);
+
+  await page.getByRole('banner').getByRole('button', { name: 'Learn' }).click();
+  for (const name of ['Remove Scaling', 'Delete the work']) await page.getByRole('button', { name }).click();
+  await expect(async () => {
+    await page.keyboard.press('Escape');
+    await showOpen(page);
+    await expect(autosaves).toHaveCount(1, { timeout: 2000 });
+  }).toPass();
+  await page.keyboard.press('Escape');
+  await expect(unsaved).toBeHidden();
 });
 
 test('repeated clicks and keys never give up a challenge', async ({ swarm, page }) => {
