@@ -67,7 +67,7 @@ class ActionReader {
   read(input: RecordedInput, index: number): void {
     const { at } = input;
     if (input.kind === 'note') return this.#readNote(input.note, { index, at });
-    if (input.kind === 'abandon') return this.#running.clear();
+    if (input.kind === 'abandon') return this.#abandon(at);
     const isClick =
       this.#isClick || input.kind.startsWith('load-') || (input.kind === 'connect' && input.origin === 'outside');
     this.#isClick = false;
@@ -77,6 +77,15 @@ class ActionReader {
     if (line?.command) line.inputs.push(input);
     else if (isClick || input.kind === 'fault' || (input.kind === 'request' && isChange(input) && !this.#hasJob))
       this.actions.push({ is: 'input', input, index, at });
+  }
+
+  /** A line at whose beginning the branch has forked belongs to the other branch. */
+  #abandon(at: Micros): void {
+    for (const line of this.#running.values()) {
+      const index = this.actions.indexOf(line);
+      if (index >= 0 && line.at === at && !line.inputs.some(isChange)) this.actions.splice(index, 1);
+    }
+    this.#running.clear();
   }
 
   #readNote(note: LectureNote, place: { index: number; at: Micros }): void {

@@ -26,13 +26,29 @@ test.each([
 
 test.each([
   ['Hostname', 'web-{{.Task.Slot}}', 'grey heron'],
-  ['User', 'me:staff', 'me@Otter!'],
+  ['User', 'me:staff', 'bob:Otter77'],
   ['StopSignal', 'SIGTERM', 'otter77'],
   ['CapabilityAdd', 'CAP_NET_ADMIN', 'CAP_OTTER'],
   ['Source', '/srv/Übung 1', 'pass word!'],
   ['Constraints', 'node.role == manager', 'otter'],
 ])('%s holds a name only if that fits its grammar', (field, name, other) => {
   expect(masked({ [field]: [name, other] })).toEqual({ [field]: [name, 'placeholder1'] });
+});
+
+test('a word before `=` is a name only if it looks like one and has a value', () => {
+  const work = (one: string, two: string, three: string) => ({
+    Env: [`${one}=`, `${two}=x`, 'PASSWORD='],
+    Labels: { [three]: '' },
+  });
+  expect(masked(work('Zq71c2VjcmV0a2V5', 'PW:Zq70', 'Zq15pass'))).toEqual(
+    work('placeholder1', 'placeholder2', 'placeholder3'),
+  );
+});
+
+test("a config that is included leaves in the API's answer too", () => {
+  const configs = [{ Spec: { Name: 'site', Data: btoa('listen 81;') } }];
+  const values = new PrivateValues([{ files: { 'a.conf': 'listen 81;' } }, configs]);
+  expect(values.rows).toMatchObject([{ kind: 'file', name: 'a.conf' }]);
 });
 
 test('a typed line leaves as typed if it is included, but never writes a placeholder for a file', () => {

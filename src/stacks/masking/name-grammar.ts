@@ -14,7 +14,10 @@ const GRAMMARS: readonly (readonly [fields: string, grammar: RegExp])[] = [
     /^(ALL|(CAP_)?(AUDIT|BPF|CHOWN|DAC|F|IPC|KILL|M|NET|SET|SYS)[A-Z_]*)$/,
   ],
   ['StopSignal signal', /^((SIG)?[A-Z]{2,6}\d?|\d{0,2})$/],
-  ['User', /^[\w.-]*(:[\w.-]*)?$/],
+  // `curl -u` takes a password where Docker takes a group.
+  ['User', /^([\w.-]*)(:(\d*|\1|root|users|staff|docker|nobody|nogroup))?$/],
+  ['variable', /^[A-Za-z_][\w.-]*$/],
+  ['setting', /^[\w./-]+$/],
   ['Hosts ExtraHosts', /^([a-f\d:.]+( [\w.-]+)+|[\w.-]+[:=]([a-f\d:.]+|host-gateway))$/i],
   ['Source Target Subpath Dir WorkingDir Binds source', /^([~.]*\/[\p{L}\p{N}\p{M}_./:, -]*|[\w./:,-]*)$/u],
   ['t images standIns', /^[\w./:@,-]*$/],

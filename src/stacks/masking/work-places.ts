@@ -389,7 +389,8 @@ class Walk {
 
   #data(base64: string, { path, owner }: Around): string {
     const text = decodeBase64Text(base64);
-    const isSecret = !path.startsWith('/configs') || this.#reading.isReal;
+    // The API's answers have no path, and never hold a secret's data.
+    const isSecret = !/^(\/configs|$)/.test(path) || this.#reading.isReal;
     const masked = this.#rewrite(text, isSecret ? valuePlace('secret', owner) : valuePlace('config', owner));
     return masked === text ? base64 : encodeBase64(utf8Bytes(masked));
   }
@@ -480,7 +481,9 @@ class Walk {
       const place: Place = isDockers ? { kind: /^image/.test(name) ? 'image' : 'name' } : settingPlace(kind, name);
       const masked =
         place.kind === 'name' && typeof part === 'string' ? this.#name(part, name) : this.#all(part, place);
-      return [this.#name(name, key), masked];
+      // Without a value, the word may be a password in base64, or one that was given in place of a name.
+      const isBare = part === '' && !this.#reading.isReal;
+      return [this.#name(name, kind, isBare ? { ...unclassified(key), kind: 'mention' } : NAME), masked];
     };
     if (typeof value === 'string') return this.#json(value, { path: '', owner: '' }, unclassified(key), key);
     if (!Array.isArray(value))

@@ -184,6 +184,18 @@ test('private values follow the rule for sharing', async () => {
   expect(new Set((await teacher.keep(undefined, true)).source.match(values)).size).toBe(4);
 });
 
+test('a line at whose beginning a branch forks is not in that branch', async () => {
+  const teacher = await Teacher.at('1+0');
+  await teacher.talk(1);
+  const { now } = await teacher.snapshot();
+  await teacher.type('docker service create -d --name gone nginx');
+  await teacher.call({ call: 'look', target: 'command' });
+  expect((await teacher.snapshot()).now).toBeGreaterThanOrEqual(now);
+  await teacher.type('docker network create -d overlay back');
+  const kept = await teacher.keep(undefined, true);
+  expect([commandsOf(kept), kept.replay.difference]).toEqual([['node1: docker network create -d overlay back'], null]);
+});
+
 test('a line with a leading space gets its command from its requests', async () => {
   const teacher = await Teacher.at('1+2');
   await teacher.press('docker events\r');

@@ -1,13 +1,16 @@
 /** The choice of the user's own text for a link, with what would differ for its recipient. */
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import type { SharedDifference } from '../../../protocol/own-text.ts';
+import type { SharedDifference, SharedItem } from '../../../protocol/own-text.ts';
 import { call } from '../../state/worker-client.ts';
 import { leavingState, listSharedTexts } from '../share-link.ts';
 import { TextChoice, type TextChoiceProps } from './text-choice.tsx';
 
 const SHOWN_DIFFERENCES = 3;
 let runs = 0;
+
+const mayWrite = ({ kind, text }: SharedItem): boolean =>
+  kind === 'exec' || kind === 'input' || ((kind === 'request' || kind === 'visit') && !/^(GET|HEAD) /.test(text));
 
 export function LinkChoice(props: Pick<TextChoiceProps, 'exit' | 'items' | 'onChosen'>): JSX.Element {
   const isWhole = (ticks: string[]): boolean => props.items.every(({ id }) => ticks.includes(id));
@@ -20,9 +23,11 @@ export function LinkChoice(props: Pick<TextChoiceProps, 'exit' | 'items' | 'onCh
       preview={listSharedTexts}
       outcome={async (ticks, signal) => {
         const differences = isWhole(ticks) ? '' : await recipientsDifferences(ticks, signal);
-        return differences
+        const services = differences
           ? t`With only the ticked text: ${differences}`
           : t`With the ticked text, the recipient's services run as yours do.`;
+        const lacksData = props.items.some((item) => mayWrite(item) && !ticks.includes(item.id));
+        return lacksData ? `${services} ${t`Data from your unticked commands and requests is missing.`}` : services;
       }}
     />
   );
@@ -51,8 +56,9 @@ function sentenceOf(difference: SharedDifference): string {
       const { name } = difference;
       const [theirs, yours] = [difference.now, difference.saved].map((row) => row?.split(' ')[0]);
       if (theirs === undefined) return t`The recipient has no service ${name}.`;
+      const [now, saved] = [difference.now!, difference.saved ?? '–'];
       return theirs === yours || yours === undefined
-        ? t`The service ${name} is in another state for the recipient.`
+        ? t`${name} is “${now}” for the recipient, and “${saved}” here.`
         : t`${name} runs ${theirs} tasks for the recipient, and ${yours} here.`;
     }
     case 'node': {

@@ -116,14 +116,13 @@ function Chapters({ draft, actions }: { draft: Draft; actions: number }): JSX.El
   const { lecture, selected, replayed, lesson, failure, isStored, isWriting, repeated, wordChoices } = useKeep();
   const isLost = useUserLessons((state) => state.isLost);
   const chapter = selectedIn(draft, selected)!;
-  const verdict =
-    missingTextVerdict(
-      lecture,
-      lesson && replayed?.difference,
-      draft.chapters.every((one) => one.isTicked || !changesCluster(one)),
-    ) ??
-    undecidedWordsVerdict(repeated, wordChoices) ??
-    verdictOf(draft, replayed, lesson, failure);
+  const own = verdictOf(draft, replayed, lesson, failure);
+  const lacking = missingTextVerdict(
+    lecture,
+    lesson && replayed?.difference,
+    draft.chapters.every((one) => one.isTicked || !changesCluster(one)),
+  );
+  const verdict = undecidedWordsVerdict(repeated, wordChoices) ?? (own.is === 'differs' && lacking ? lacking : own);
   const disabled = verdict.is === 'waiting' || verdict.is === 'broken';
   const exits = { lesson: lesson ?? NO_LESSON, disabled, onUse: storeLesson };
   return (

@@ -17,7 +17,8 @@ export function missingTextVerdict(
   const hasPlaceholder = difference.is === 'fails' && /placeholder\d/.test(difference.move);
   if (!isWhole && !hasPlaceholder) return null;
   const reason = differenceText(difference);
-  return { is: 'broken', text: t`The lesson goes differently without the text that you have left out. ${reason}` };
+  const text = t`${reason} If that is for lack of your text, press Choose again and tick it.`;
+  return { is: difference.is === 'fails' ? 'broken' : 'differs', text };
 }
 
 /** The teacher's words leave neither changed nor with a private value until the teacher has chosen. */
