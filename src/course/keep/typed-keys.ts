@@ -19,9 +19,11 @@ export function withKeys(command: string, keys: string): string {
       (login) => `echo ${password} | ${login}${user ? ` -u ${user}` : ''} --password-stdin`,
     );
   }
-  const plain = command.replace(TERMINAL_OPTIONS, (options) =>
-    options.replace(/ (--tty|-t)(?= |$)/g, '').replace(/ -(it|ti)(?= |$)/, ' -i'),
-  );
+  const plain = command.replace(TERMINAL_OPTIONS, (options, _container, verb: string) => {
+    // Ctrl-C at a terminal reaches every process, whereas the signal of `timeout` reaches only the first.
+    const init = verb === 'run' && keys.endsWith('\x03') && !options.includes(' --init') ? ' --init' : '';
+    return options.replace(/ (--tty|-t)(?= |$)/g, '').replace(/ -(it|ti)(?= |$)/, ' -i') + init;
+  });
   const isSimple = isSimpleCommand(plain);
   if (lines.length > 0 && isSimple && /^(sudo )?(docker|cat)\b/.test(plain))
     return `printf '%s\\n' ${lines.map(quoteForTrace).join(' ')} | ${plain}`;
