@@ -1,4 +1,4 @@
-/** The screens of What if and of the failure test. Their answers are tested in Node.js. */
+/** The report of the failure test. Its results are tested in Node.js. */
 import type { Locator } from '@playwright/test';
 import { expect, test, type WarmPage } from './warm-page.ts';
 
@@ -7,18 +7,6 @@ async function startTest({ page }: WarmPage): Promise<Locator> {
   await page.getByRole('button', { name: 'Failure test' }).click();
   return page.getByRole('region', { name: 'Failure test' });
 }
-
-test('the caption does not give the result at a moment before the test', async ({ swarm }) => {
-  await swarm.show({ start: '3+2' });
-  await swarm.run('node1', 'docker service create -d --name api nginx');
-  await swarm.advance(30);
-  await swarm.view('Application').click();
-  await startTest(swarm);
-  await expect(swarm.caption).toContainText('showed no problem');
-  await swarm.page.getByRole('region', { name: 'Time' }).getByRole('slider', { name: 'Playhead' }).press('Home');
-  await expect.poll(async () => (await swarm.snapshot()).services).toEqual([]);
-  await expect(swarm.caption).not.toContainText('showed no problem');
-});
 
 test('a long stack name fits the caption beside the report, and a huge reservation is in TiB', async ({ swarm }) => {
   const name = 'customer_portal_production_europe_west_blue_deploy_2026';

@@ -179,6 +179,7 @@ describe('an update of a service that starts slowly', () => {
     const { now } = reader.player.world;
     const topicWith = (reportAt?: number) => chooseCaption({ now, ...reader.verdict, reportAt }).topic.is;
     expect([topicWith(), topicWith(0), topicWith(now)]).toEqual(['finding', 'finding', 'report']);
+    expect(topicWith(now + 1), 'a moment before the test').toBe('finding');
   });
 
   it('is not blamed with a check, or if the requests fail for another reason', async () => {
