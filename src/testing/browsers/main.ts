@@ -37,7 +37,7 @@ async function cleanUp(): Promise<void> {
   while (cleanUps.length > 0) await cleanUps.pop()?.();
 }
 
-/** Written to the file that `SWARMSCOPE_REPORT` names, for the totals of `npm run test:rest`. */
+/** Written to the file that `SWARMSCOPE_REPORT` names, for the totals of `npm run test:all`. */
 const report: Record<'passed' | 'failed' | 'skipped', string[]> = { passed: [], failed: [], skipped: [] };
 
 function note(outcome: keyof typeof report, text: string): void {

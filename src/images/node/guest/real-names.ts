@@ -1,4 +1,4 @@
-/** Marks as gaps all that real Node.js has under the names in `real-names.json`, which a long test compares with it. */
+/** Marks as gaps all that real Node.js has under the names in `real-names.json`, which a test compares with it. */
 
 import { fillGaps } from './gaps.ts';
 import listed from './real-names.json' with { type: 'json' };
