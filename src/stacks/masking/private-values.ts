@@ -105,7 +105,8 @@ export class PrivateValues {
     for (const [text, { kind }] of leaves) {
       if (kind === 'own-name') this.#names.add(text);
       if (kind === 'name' || kind === 'own-name')
-        for (const word of [text, ...text.split(/[\s=!,/:@]+/), ...(isReal ? [] : wordsOf(text))]) this.#words.add(word);
+        for (const word of [text, ...text.split(/[\s=!,/:@]+/), ...(isReal ? [] : wordsOf(text))])
+          this.#words.add(word);
     }
     const own = leaves.filter(([text, place]) => isValue(place) && !this.#leaves(text.trim(), place));
     const ranks = new Map<string, number>();
