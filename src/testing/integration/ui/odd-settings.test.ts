@@ -1,6 +1,7 @@
 // @module-tag slow
 /** Gives a service unusual settings, breaks things, and checks the narration invariants and the caption's form throughout. */
 
+import { test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { parseMove } from '../../../course/format/move.ts';
 import { Random, seedStream } from '../../../engine/kernel/random.ts';
