@@ -51,6 +51,18 @@ test("a config that is included leaves in the API's answer too", () => {
   expect(values.rows).toMatchObject([{ kind: 'file', name: 'a.conf' }]);
 });
 
+test("an included config loses a withheld file's text, as the file that it was made from does", () => {
+  const text = 'password Fuchs(12);';
+  const work = (Data: string, files: object) => ({
+    files,
+    requests: [{ method: 'POST', path: '/configs/create', body: { Data } }],
+  });
+  const shown = 'password placeholder1;';
+  expect(masked(work(btoa(text), { pw: 'Fuchs(12)', 'a.conf': text }), {}, [text])).toEqual(
+    work(btoa(shown), { 'a.conf': shown }),
+  );
+});
+
 test('a typed line leaves as typed if it is included, but never writes a placeholder for a file', () => {
   const typed = (included: string[], ...commands: string[]) =>
     masked(

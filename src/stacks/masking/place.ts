@@ -84,6 +84,5 @@ export function collectInto(list: Placed[]): Rewrite {
   };
 }
 
-/** Equal for two texts that are masked alike. */
-export const keyOf = (text: string, { kind, key, holder, whole, isFollowed }: Place): string =>
+const keyOf = (text: string, { kind, key, holder, whole, isFollowed }: Place): string =>
   [kind, key, holder?.kind, holder?.name, isFollowed, whole, text].join('\0');

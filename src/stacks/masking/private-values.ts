@@ -12,7 +12,7 @@ import { imageOpener } from './image-places.ts';
 import { PRINTED_WORDS, STACK_FIELDS } from './known-fields.ts';
 import { isMadeUp, stickyCookiesIn } from './made-up-values.ts';
 import { type FindOccurrences, printedOccurrences, wholeOccurrences } from './occurrences.ts';
-import { collectInto, isPlaceholder, keyOf, type Place, type Placed, type Rewrite, wordsOf } from './place.ts';
+import { collectInto, isPlaceholder, type Place, type Placed, type Rewrite, wordsOf } from './place.ts';
 import { type Published, publishedIn } from './published-values.ts';
 import { type Found, mapUrlPasswords, type Reach, type Repeated, repetitionsOf } from './repetitions.ts';
 import { mapPlaces } from './work-places.ts';
@@ -70,6 +70,10 @@ const rankOf = ({ kind, holder, whole }: Place): number => {
 };
 /** These name the routes, tables and paths of the user's files, which would break if they lost them. */
 const LOOSE: readonly TextKind[] = ['exec', 'request', 'visit', 'refusal', 'line'];
+
+/** A file that has grown holds its earlier version. A config that is in no file has no name to go by. */
+const isVersionOf = ({ files, isSecret }: Found, own: Found): boolean =>
+  !isSecret && !!files && !!own.files && (files.size === 0 || !files.isDisjointFrom(own.files));
 
 const isValue = ({ kind }: Place): boolean => ['value', 'secret', 'file', 'line', 'quote', 'mention'].includes(kind);
 
@@ -143,19 +147,15 @@ export class PrivateValues {
       );
       return (reach === 'whole' ? wholeOccurrences : printedOccurrences)(repeated);
     };
-    const without = (text: string, reach: Reach, { kind, holder }: Partial<Place> = {}): string => {
+    const without = (text: string, reach: Reach, isLine = false): string => {
       let [result, done] = ['', 0];
-      for (const {
-        from,
-        to,
-        value: { value, skip },
-      } of cached(finders, reach, finderFor)(text)) {
-        const { file } = this.found.get(value)!;
-        // A file that has grown holds its earlier version.
-        if (file !== undefined && (holder?.kind === 'config' || nameOf(`/${holder?.name}`) === nameOf(`/${file}`)))
-          continue;
+      const own = reach === 'whole' ? this.found.get(text.trim()) : undefined;
+      for (const { from, to, value: repeated } of cached(finders, reach, finderFor)(text)) {
+        const { value, skip } = repeated;
+        const found = this.found.get(value)!;
+        if (own && isVersionOf(found, own)) continue;
         // A line that writes a withheld file must not write a placeholder.
-        if (file !== undefined && kind === 'line' && /[\s=]/.test(value)) return standIn(text.trim(), text);
+        if (isLine && found.files && /[\s=]/.test(value)) return standIn(text.trim(), text);
         if (from + skip < done) continue;
         result += text.slice(done, from + skip) + standIn(value, text.slice(from + skip, to));
         done = to;
@@ -169,7 +169,7 @@ export class PrivateValues {
     };
     const leaf: Rewrite = (text, place) => {
       const { kind, key, whole } = place;
-      if (kind === 'chosen') return without(text, 'whole', place);
+      if (kind === 'chosen') return without(text, 'whole');
       if (kind === 'echo' || kind === 'shown') return without(text, kind === 'echo' ? 'words' : kind);
       if (kind === 'prose')
         return without(text, 'printed').replace(/“[^”]*”|„[^“]*“/g, (part) => without(part, 'words'));
@@ -177,24 +177,18 @@ export class PrivateValues {
         return this.#rows.get(`refusal ${whole}`)?.values.some((value) => !included.has(value)) ? '' : text;
       if (!isValue(place)) return text;
       const value = text.trim();
-      if (kind === 'value' && key !== undefined && this.#options.isShown?.(key))
-        return without(
-          mapUrlPasswords(text, (password) => standIn(password, password)),
-          'whole',
-        );
+      const isShown = kind === 'value' && key !== undefined && this.#options.isShown?.(key);
+      const shown = isShown && mapUrlPasswords(text, (password) => standIn(password, password));
+      if (shown) return without(shown, 'whole');
       if (this.#leaves(value, place)) return text;
       if (included.has(value) || (kind === 'mention' && !place.holder && isMentioned(value)))
-        return without(text, 'whole', place);
+        return without(text, 'whole', kind === 'line');
       // A request's path stays one.
       const root =
         value.startsWith('/') && (kind === 'mention' || LOOSE.includes(place.holder?.kind ?? 'file')) ? '/' : '';
       return text.replace(value, (spelling) => root + standIn(value, spelling));
     };
-    const rewrite = this.#withImages(leaf);
-    // Every host has a copy of each file. A watcher sees new lines of logs for ever, so output is not kept.
-    const done = new Map<string, string>();
-    return (text, place) =>
-      place.kind === 'file' ? cached(done, keyOf(text, place), () => leaf(text, place)) : rewrite(text, place);
+    return this.#withImages(leaf);
   }
 
   #learn(value: string, { kind, key, holder, isInEnvFile }: Place): void {
@@ -202,7 +196,8 @@ export class PrivateValues {
     known.isQuote &&= holder === undefined;
     known.isLoose &&= holder === undefined || kind === 'mention' || LOOSE.includes(holder.kind);
     if (kind === 'secret' || (kind === 'file' && isCredentialPath(holder!.name))) known.isSecret = true;
-    if (kind === 'file' || holder?.kind === 'config') known.file ??= holder!.name;
+    if (kind === 'file' || holder?.kind === 'config') known.files ??= new Set();
+    if (kind === 'file') known.files!.add(nameOf(`/${holder!.name}`));
     if (key !== undefined) known.keys.add(key);
     if (isInEnvFile && key !== undefined) known.variable ??= key;
   }

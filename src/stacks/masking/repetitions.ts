@@ -14,8 +14,8 @@ export interface Found {
   isQuote: boolean;
   /** It is replaced in output, but not in the text that the user lets leave. */
   isLoose: boolean;
-  /** The path of the file whose text it is. */
-  file?: string;
+  /** Present for the text of a file or a config: the names of those files. */
+  files?: Set<string>;
   /** The variables, labels and options that it is assigned to. */
   keys: Set<string>;
   /** The variable of an env file that it is the value of. */
@@ -43,7 +43,7 @@ export function repetitionsOf(
   hasKnownWords: (line: string) => boolean,
 ): Map<string, Repeated> {
   const [wholes, parts] = [new Map<string, Repeated>(), new Map<string, Repeated>()];
-  for (const [value, { isSecret, isLoose, file, keys }] of values) {
+  for (const [value, { isSecret, isLoose, files, keys }] of values) {
     if (isLoose && (reach === 'whole' || reach === 'shown')) continue;
     if (!isShort(value, isSecret) && !isKnown(value))
       for (const spelling of spellingsOf(value)) wholes.set(spelling, { value, skip: 0 });
@@ -51,7 +51,7 @@ export function repetitionsOf(
       for (const key of keys)
         for (const start of ['=', '="', "='", '==', ' == ', '!=', ' != ', ':', ': ', ': "', ": '", '": "', '":"'])
           wholes.set(key + start + value, { value, skip: key.length + start.length });
-    if (file === undefined)
+    if (!files)
       mapUrlPasswords(value, (password) => {
         if (!isShort(password, true) && !isKnown(password))
           for (const spelling of spellingsOf(password)) parts.set(spelling, { value, skip: 0 });
@@ -60,7 +60,7 @@ export function repetitionsOf(
     if (reach === 'whole') continue;
     const lines = value.includes('\n') ? value.split(/\s*\n\s*/).filter(({ length }) => length >= 8) : [];
     for (const line of lines) if (isSecret ? !isKnown(line) : !hasKnownWords(line)) parts.set(line, { value, skip: 0 });
-    for (const word of reach !== 'printed' && (isSecret || file === undefined) ? value.split(/[\s"'`;|&<>,]+/) : []) {
+    for (const word of reach !== 'printed' && (isSecret || !files) ? value.split(/[\s"'`;|&<>,]+/) : []) {
       // Of `password=abc`, the key is a name.
       const skip = splitSetting(word) ? word.indexOf('=') + 1 : 0;
       const part = word.slice(skip);

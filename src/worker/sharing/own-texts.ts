@@ -49,12 +49,9 @@ export class OwnTexts {
     const ids = choice ?? this.#rows.flatMap(([{ id, beginsTicked }]) => (beginsTicked ? id : []));
     const isKept = (id: string): boolean => ids === true || (ids !== false && ids.includes(id));
     const rewrite = this.values.rewriter(this.standIn, this.included(ids));
-    return this.#rows.map(([item, { kind, name, text, values }]) => {
+    return this.#rows.map(([item, { kind, text }]) => {
       if (!isKept(item.id)) return { ...item, is: 'replaced' };
-      const masked = rewrite(text, {
-        kind: values[0] === text && kind === 'line' ? 'line' : 'chosen',
-        holder: { kind, name },
-      });
+      const masked = rewrite(text, { kind: kind === 'line' ? 'line' : 'chosen' });
       const isDropped = kind === 'line' && masked === this.standIn(text, text);
       return { ...item, is: 'kept', ...(masked !== text && { masked: isDropped ? '' : masked }) };
     });
