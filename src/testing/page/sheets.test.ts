@@ -69,3 +69,20 @@ test('a link adds its page, which continues on the same cluster and outlasts a r
   await tab.reload();
   expect(tab.page.blockStates()).toEqual(['done', 'done']);
 });
+
+test('a failed update leaves the earlier tick, and a block for a host that is off says so', async () => {
+  const tab = await open(
+    lab(
+      'docker service create --name web nginx',
+      'docker service update --image nginx:nope web',
+      'docker-machine stop node2',
+      'node2$ hostname',
+    ),
+  );
+  for (const index of [0, 1, 2]) await tab.runBlock(index);
+  expect(await tab.runBlock(3)).toMatchObject({
+    failure: 'node2 is powered off.',
+    lack: { kind: 'power', name: 'node2' },
+  });
+  expect(tab.page.blockStates()).toEqual(['done', 'open', 'done', 'open']);
+});
