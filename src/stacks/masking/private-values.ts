@@ -73,7 +73,7 @@ const LOOSE: readonly TextKind[] = ['exec', 'request', 'visit', 'refusal', 'line
 
 /** A file that has grown holds its earlier version. A config that is in no file has no name to go by. */
 const isVersionOf = ({ files, isSecret }: Found, own: Found): boolean =>
-  !isSecret && !!files && !!own.files && (files.size === 0 || !files.isDisjointFrom(own.files));
+  !isSecret && !!files && !!own.files && (files.size === 0 || [...files].some((name) => own.files!.has(name)));
 
 const isValue = ({ kind }: Place): boolean => ['value', 'secret', 'file', 'line', 'quote', 'mention'].includes(kind);
 
