@@ -169,6 +169,8 @@ export interface HostCalls {
   send(id: number, message: Message): void;
   /** Sends bytes on a stream, once its opening is answered. The server's bytes come as `chunk`. */
   writeOut(id: number, bytes: Bytes): void;
+  /** Asks for one `drained`, once the server has taken bytes again. */
+  awaitDrain(id: number): void;
   /** Sends a FIN after those bytes. `closed` follows. */
   end(id: number): void;
   /** Turns TCP's keep-alive on, or with null, off. `id` is a stream's own, or for a server that of its `request`. */
@@ -215,6 +217,7 @@ export type GuestEvent =
   | { kind: 'failure'; id: number; reason: CallFailure; remote: CallEnd | null }
   /** The server has pushed data on a held connection. */
   | { kind: 'chunk'; id: number; body: string }
+  | { kind: 'drained'; id: number }
   /** The server has closed a held connection. */
   | { kind: 'closed'; id: number }
   /** No address means that the name was not found. `isTemporary` is `EAI_AGAIN`. */

@@ -68,6 +68,9 @@ export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effe
       own.stream.unsent += effect[2];
       run.unsent += effect[2].length;
       return flush(context, run, id);
+    case 'awaitDrain':
+      if (own?.stream) own.stream.awaitsDrain = true;
+      return;
     case 'end':
       if (!own?.stream) return;
       own.stream.isEnding = true;

@@ -11,6 +11,7 @@ type Noticed =
   | 'connect'
   | 'send'
   | 'writeOut'
+  | 'awaitDrain'
   | 'end'
   | 'keepAlive'
   | 'close'
@@ -27,7 +28,7 @@ export interface Opened {
   /** The messages that wait for their turn. Null unless an answer is due. */
   queue: Message[] | null;
   /** Set on a stream: the bytes that wait for their turn, and whether a FIN follows them. */
-  readonly stream?: { unsent: Bytes; isEnding: boolean; isOpen: boolean };
+  readonly stream?: { unsent: Bytes; isEnding: boolean; isOpen: boolean; awaitsDrain?: boolean };
 }
 
 /** One run of `node`. */

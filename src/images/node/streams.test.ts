@@ -105,3 +105,40 @@ it('says that a stand-in does not know its protocol', async () => {
   await run('docker service create --name cache --network back memcached');
   expect(await run('docker run --rm --network back me/app')).toMatch(/the protocol of memcached is not simulated/);
 });
+
+describe('a writer that obeys backpressure', () => {
+  /** `write` and `read` get the two ends of a connection. The writer sends 4 MiB. */
+  async function outputOf(onServer, onClient) {
+    const { run } = await swarmWith({
+      'app.js': `const net = require('net');
+        let [sent, received, waits] = [0, 0, 0];
+        const write = (socket) => {
+          const go = () => {
+            while (sent < 64) if (sent++, !socket.write(Buffer.alloc(65536))) return waits++;
+            socket.end();
+          };
+          socket.on('drain', go);
+          go();
+        };
+        const read = (socket) => setTimeout(() => {
+          console.log(sent < 64 ? 'stalled' : 'sent', waits > 0);
+          socket.on('data', ({ length }) => (received += length)).on('end', () => {
+            console.log(received / 65536);
+            process.exit();
+          });
+        }, 3000);
+        net.createServer(${onServer}).listen(4000, () => {
+          const socket = net.connect(4000, '127.0.0.1', () => ${onClient}(socket));
+        });`,
+    });
+    return run('docker run --rm me/app');
+  }
+
+  it('waits while its server does not read', async () => {
+    expect(await outputOf('read', 'write')).toBe('stalled true\n64');
+  });
+
+  it('gets pauses as a server too', async () => {
+    expect(await outputOf('write', 'read')).toBe('sent true\n64');
+  });
+});

@@ -47,6 +47,10 @@ export function streamAnswered(run: Run, id: number, result: FlowResult): GuestE
   if (!isOpen) events.push({ kind: 'answer', id, reply: { status: 0, headers: {}, body: '' }, remote, local });
   if (body !== '') events.push({ kind: 'chunk', id, body });
   if (response.bytes === undefined) events.push({ kind: 'closed', id });
+  else if (stream.awaitsDrain) {
+    stream.awaitsDrain = false;
+    events.push({ kind: 'drained', id });
+  }
   return events;
 }
 

@@ -160,6 +160,7 @@ export class Turn {
       respond: (...args) => effect(['respond', ...args]),
       writeBack: (...args) => this.writeBytes(['writeBack', ...args]),
       writeOut: (...args) => this.writeBytes(['writeOut', ...args]),
+      awaitDrain: (...args) => effect(['awaitDrain', ...args]),
       end: (...args) => effect(['end', ...args]),
       keepAlive: (...args) => effect(['keepAlive', ...args]),
       hangUp: (...args) => effect(['hangUp', ...args]),

@@ -65,6 +65,7 @@ export class Connection extends Handle {
   readonly #isHeld: boolean;
   readonly #listener: ConnectionListener;
   #isEstablished = false;
+  #onDrain: (() => void) | undefined;
 
   constructor(
     host: string,
@@ -90,6 +91,12 @@ export class Connection extends Handle {
   /** On a stream. */
   write(bytes: string): void {
     if (open.has(this.#id)) call('writeOut', this.#id, bytes);
+  }
+
+  /** On a stream, after a write. */
+  whenDrained(callback: () => void): void {
+    this.#onDrain = callback;
+    if (open.has(this.#id)) call('awaitDrain', this.#id);
   }
 
   /** Ends what the client sends on a stream. */
@@ -133,6 +140,10 @@ export class Connection extends Handle {
     handlers.chunk = ({ id, body }) => {
       const connection = open.get(id);
       if (connection) connection.#listener.chunk?.(body);
+    };
+    handlers.drained = ({ id }) => {
+      const connection = open.get(id);
+      if (connection) connection.#onDrain?.();
     };
     handlers.closed = ({ id }) => {
       const connection = open.get(id);

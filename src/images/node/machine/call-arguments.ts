@@ -52,6 +52,7 @@ const ARGUMENTS: { [Name in keyof HostCalls]: v.GenericSchema<unknown, Parameter
   connect: v.tuple([whole, text, port, message, settings]),
   send: v.tuple([whole, message]),
   writeOut: v.tuple([whole, bytes]),
+  awaitDrain: v.tuple([whole]),
   end: v.tuple([whole]),
   keepAlive: v.tuple([whole, v.picklist(['client', 'server']), v.nullable(probes)]),
   close: v.tuple([whole]),

@@ -2,13 +2,16 @@
 
 import type { ProbeSettings } from '../../../bridge.ts';
 import { call } from '../../core/host.ts';
-import { Handle, later } from '../../core/loop.ts';
+import { Handle, later, type Task } from '../../core/loop.ts';
 import { gap } from '../../gaps.ts';
 import { hangUpListeners, ListeningServer, type Request, receivers } from './listening-server.ts';
 import { addressFacing } from './local-address.ts';
 import Socket, { ATTACH, type Link, RECEIVE, RECEIVE_END, type SocketOptions } from './socket.ts';
 
 type Listener = (socket: Socket) => void;
+
+/** With this much unread, the client's bytes are not acknowledged, so that it has to wait. */
+const RECEIVE_BUFFER = 2 ** 20;
 
 const links = new Map<number, ServerLink>();
 
@@ -18,6 +21,7 @@ class ServerLink extends Handle implements Link {
   readonly #isHeld: boolean;
   readonly #socket: Socket;
   #hasClientEnded = false;
+  #owesAcknowledgement = false;
 
   constructor({ connection, hold }: Request, socket: Socket) {
     super();
@@ -29,11 +33,23 @@ class ServerLink extends Handle implements Link {
   }
 
   receive({ message: { bytes = '' } }: Request): void {
-    this.write('');
+    this.#owesAcknowledgement = true;
+    if (this.#socket.readableLength < RECEIVE_BUFFER) this.read();
     if (bytes !== '') this.#socket[RECEIVE](bytes);
   }
 
+  read(): void {
+    if (this.#owesAcknowledgement && links.has(this.#connection)) this.write('');
+  }
+
+  /** Simplified: a client takes whatever its server sends. One without a stream gets only what is written at once. */
+  whenDrained(callback: Task): void {
+    if (this.#isHeld) setTimeout(callback, 1);
+    else callback();
+  }
+
   write(bytes: string): void {
+    this.#owesAcknowledgement = false;
     if (bytes !== '' && !this.#isHeld) later(() => this.clientEnded());
     if (links.has(this.#connection)) call('writeBack', this.#connection, bytes);
     else if (this.#socket.allowHalfOpen) gap('writing to a half-open connection later');

@@ -1,4 +1,4 @@
-/** `net.Socket`, on a stream of the simulation. Simplified: the kernel takes all bytes at once, so nothing pushes back. */
+/** `net.Socket`, on a stream of the simulation. */
 
 import { Duplex } from 'node:stream';
 import type { CallEnd } from '../../../../../protocol/network-call.ts';
@@ -12,11 +12,19 @@ import { charactersOf, fromCharacters, utf8Characters } from '../bytes.ts';
 /** About when Linux gives up. */
 const CONNECT_TIMEOUT_MS = 127_000;
 
+/** A writer has to wait after this many bytes. Once the peer has ended, only what is written at once can still arrive. */
+const [SEND_BUFFER, LAST_SEND_BUFFER] = [2 ** 18, 2 ** 20];
+const MOST_UNREAD_BYTES = 2 ** 24;
+
 const OPENING = { protocol: 'text', method: '', path: '', host: '', headers: {}, body: '', connectOnly: true } as const;
 
 /** One end of a connection. */
 export interface Link extends Handle {
   write(bytes: string): void;
+  /** Calls back when the kernel takes more. */
+  whenDrained(callback: Task): void;
+  /** The program wants more bytes. */
+  read?(): void;
   end(): void;
   keepAlive(probes: ProbeSettings | null): void;
   close(): void;
@@ -83,6 +91,10 @@ export default class Socket extends Duplex {
   #hasPeerEnded = false;
   /** What has been written while it is corked. Simplified: the next tick sends it. */
   #unsent = '';
+  /** What has been written since the peer was last known to take bytes. */
+  #inFlight = 0;
+  /** Ends the write that has filled the buffer. */
+  #blocked: Callback | undefined;
   #timer: NodeJS.Timeout | undefined;
   #probes: ProbeSettings | null = null;
 
@@ -100,6 +112,7 @@ export default class Socket extends Duplex {
     if (this.destroyed) (this as unknown as { _undestroy(): void })._undestroy();
     this.connecting = true;
     this.#hasPeerEnded = false;
+    this.#inFlight = 0;
     const settings = { hold: true, timeoutMs: CONNECT_TIMEOUT_MS };
     const link: Link = new Connection(String(target.host || 'localhost'), port, OPENING, settings, {
       answer: (_reply, remote, local) => {
@@ -126,9 +139,11 @@ export default class Socket extends Duplex {
 
   [RECEIVE](bytes: string): void {
     this.bytesRead += bytes.length;
+    this.#inFlight = 0;
     this.#timer?.refresh();
     const data = Object.setPrototypeOf(fromCharacters(bytes), Buffer.prototype);
     const { flowing, length, decoder } = this._readableState;
+    if (length > MOST_UNREAD_BYTES) gap('slowing down the sender of a socket that is not read');
     if (flowing && length === 0 && !decoder && this.listenerCount('data') > 0) this.emit('data', data);
     else this.push(data);
   }
@@ -137,15 +152,18 @@ export default class Socket extends Duplex {
     this.#hasPeerEnded = true;
     this.push(null);
     this.read(0);
+    this.#unblock();
   }
 
-  override _read(): void {}
+  override _read(): void {
+    this.#link?.read?.();
+  }
 
   override write(chunk: unknown, encoding?: BufferEncoding | Callback, callback?: Callback): boolean {
     const { ending, length, defaultEncoding } = this._writableState;
     const done = typeof encoding === 'function' ? encoding : callback;
     const isPlain = typeof encoding !== 'string' && (typeof chunk === 'string' || chunk instanceof Uint8Array);
-    if (isPlain && this.#link && !this.connecting && !ending && length === 0) {
+    if (isPlain && this.#link && !this.connecting && !ending && length === 0 && this.#hasRoom(chunk.length)) {
       this.#queue(bytesOf({ chunk, encoding: defaultEncoding }));
       if (done) nextTick(() => done(null));
       return true;
@@ -169,13 +187,30 @@ export default class Socket extends Duplex {
     if (this.connecting) return void this.once('connect', () => this.#send(bytes, callback));
     if (!this.#link) return callback(coded('ERR_SOCKET_CLOSED', 'Socket is closed'));
     this.#queue(bytes);
-    callback();
+    if (this.#hasRoom(0)) return callback();
+    this.#flush();
+    this.#blocked = callback;
+    const unblock = (): void => this.#unblock();
+    if (this.#hasPeerEnded) setTimeout(unblock, 1);
+    else this.#link.whenDrained(unblock);
+  }
+
+  #hasRoom(size: number): boolean {
+    return this.#inFlight + size < (this.#hasPeerEnded ? LAST_SEND_BUFFER : SEND_BUFFER);
+  }
+
+  #unblock(error?: Error): void {
+    const callback = this.#blocked;
+    this.#blocked = undefined;
+    this.#inFlight = 0;
+    callback?.(error);
   }
 
   #queue(bytes: string): void {
     const isFirst = this.#unsent === '';
     this.#unsent += bytes;
     this.bytesWritten += bytes.length;
+    this.#inFlight += bytes.length;
     if (!this._writableState.corked) this.#flush();
     else if (isFirst) nextTick(() => this.#flush());
   }
@@ -201,6 +236,7 @@ export default class Socket extends Duplex {
     this.#link?.close();
     this.#link = undefined;
     callback(error);
+    if (this.#blocked) this.#unblock(error ?? coded('ECANCELED', 'write ECANCELED'));
     later(() => this.emit('close', Boolean(error)));
   }
 
