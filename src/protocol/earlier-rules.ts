@@ -69,7 +69,8 @@ const ENDED_IN = {
   /**
    * A shell and npm passed every signal on to their server, and `wait` did not notice its end. A server that was bound to
    * an address other than the loopback answered on all. A connection gave up resending after 13 s, and a full backlog of
-   * Node.js reset it.
+   * Node.js reset it. A reader of a SQL table held up no definition, parameters and ranges were checked less, and
+   * PostgreSQL called every shutdown smart.
    */
   lenientConnections: 18,
 } as const;

@@ -32,6 +32,8 @@ export interface DatabaseImage {
   initialised: string;
   ready(port: number): string;
   stopped: string;
+  /** What it logs on SIGINT, if that differs. */
+  interrupted?: string;
 }
 
 /** A build or a new tag keeps the version of its origin. */
@@ -109,6 +111,7 @@ export const POSTGRES: DatabaseImage = {
   initialised: 'PostgreSQL init process complete; ready for start up.',
   ready: () => 'LOG:  database system is ready to accept connections',
   stopped: 'LOG:  received smart shutdown request',
+  interrupted: 'LOG:  received fast shutdown request',
 };
 
 export const isMariaDb = (context: ProgramContext): boolean => originName(context).repository.includes('mariadb');

@@ -107,7 +107,8 @@ export function database(kind: DatabaseImage, initShell: Program): Program<Datab
       if (state) disconnect({ context, kind, server: state }, connection);
     },
     signal(context, state, signal) {
-      if (signal === 'TERM' || signal === 'INT') context.log('stderr', kind.stopped);
+      const isFast = signal === 'INT' && !context.earlier.includes('lenientConnections');
+      if (signal === 'TERM' || signal === 'INT') context.log('stderr', (isFast && kind.interrupted) || kind.stopped);
       if (state && (signal === 'TERM' || signal === 'INT')) shutDown({ context, kind, server: state });
       return endsOnSignal(context, state, signal);
     },

@@ -81,6 +81,7 @@ export function execute(
     isInit: initFiles !== null,
     isLenient: context.earlier.includes('standInCode'),
     skipsGaps: context.earlier.includes('lenientDefaults'),
+    hasLooseRules: context.earlier.includes('lenientConnections'),
     calls: [],
     signals: [],
     steps: 0,

@@ -125,3 +125,35 @@ it('writes as much for an update in a large table as in a small one', () => {
   };
   expect([written(100), written(2000)]).toEqual([2, 2]);
 });
+
+describe('a transaction that has read a table', () => {
+  it.for(['ALTER TABLE accounts ADD n INT', 'TRUNCATE accounts', 'DROP TABLE accounts'])('holds up %s', (sql) => {
+    const { a, b } = bank();
+    all(a, 'BEGIN', 'SELECT * FROM accounts');
+    expect(b.query(sql)).toBeUndefined();
+    expect(money(a)).toEqual([10, 20]);
+    a.query('COMMIT');
+    expect(b.last()).toMatchObject({ ok: true, tag: expect.stringMatching(/ TABLE$/) });
+  });
+
+  it('holds up later readers through a waiting ALTER, until that gives up', () => {
+    const { a, b, connect, harness } = bank();
+    const c = connect();
+    all(a, 'BEGIN', MONEY);
+    all(b, "SET lock_timeout = '1s'", 'ALTER TABLE accounts ADD n INT');
+    expect(c.query(MONEY)).toBeUndefined();
+    harness.pass(1.1);
+    expect([b.last().code, c.last().rows.flat()]).toEqual(['55P03', [10, 20]]);
+  });
+
+  it('does not hold up CREATE INDEX, and waits for an uncommitted ALTER', () => {
+    const { a, b } = bank();
+    all(a, 'BEGIN', MONEY);
+    expect(all(b, 'BEGIN', 'CREATE INDEX ON accounts (money)').ok).toBe(true);
+    expect(all(a, 'COMMIT', MONEY).ok).toBe(true);
+    b.query('ALTER TABLE accounts ADD n INT');
+    expect(a.query('SELECT * FROM accounts')).toBeUndefined();
+    b.query('COMMIT');
+    expect(a.last().columns).toEqual(['id', 'money', 'n']);
+  });
+});

@@ -38,6 +38,10 @@ export interface Type {
   readonly title: string;
   readonly bits?: number;
   readonly isUnsigned?: boolean;
+  /** A float of four bytes. */
+  readonly isSingle?: boolean;
+  /** The last second of MySQL's `TIMESTAMP`, whose first is 1. */
+  readonly lastSecond?: number;
   /** The digits that MySQL shows of an integer. Programs take 1 for a boolean. */
   readonly width?: number;
   /** The most characters or digits. */
@@ -143,6 +147,7 @@ export interface Changes {
   /** The tables that it has created, altered or dropped. */
   tables: Map<string, Table | null>;
   drafts: Map<string, Draft>;
+  locks?: Map<string, 'shared' | 'exclusive'>;
   /** By their channel and payload. */
   notifications?: Map<string, Notification>;
 }
@@ -191,6 +196,8 @@ export interface Connection {
   transaction?: Transaction;
   /** The connection whose transaction it waits for. */
   waitsFor?: number;
+  /** The table that it waits for. `queued` means that only a waiting definition is in its way. */
+  wantedLock?: { id: string; mode: 'shared' | 'exclusive' | 'queued' };
   /** Its advisory locks, each as often as it was taken. */
   locks?: string[];
   /** Those that it listens to, and what has not been sent to its client yet. */

@@ -2,6 +2,7 @@
  * Runs the statements of a request. One that is not simulated is an error wherever an error would end the request.
  * Otherwise, and in init files, it is skipped with a note.
  */
+
 import {
   ON_ERROR_STOP,
   type SqlAnswer,
@@ -11,6 +12,7 @@ import {
 } from '../../lib/clients/psql.ts';
 import { memoized } from '../../lib/memoized.ts';
 import { Blocked, mysqlSyntaxError, NotSimulated, SqlError } from './errors.ts';
+import { checkParameters } from './queries/parameters.ts';
 import { done, isMysql, type Session, spend } from './session.ts';
 import { control, settleIsolation } from './statements/control.ts';
 import {
@@ -29,6 +31,7 @@ import { runServerStatement } from './statements/server.ts';
 import { trimMirrors } from './store/mirror.ts';
 import { takeSnapshot } from './store/snapshots.ts';
 import { begin, commit, copyOf, rollBack } from './store/transactions.ts';
+import { takesParameters } from './syntax/parameters.ts';
 import {
   all,
   as,
@@ -103,19 +106,21 @@ function outcomeOf(session: Session, statements: readonly string[], index: numbe
   const ran = script.pause?.ran;
   const before = ran?.before ?? copyOf(transaction.changes);
   const steps = session.steps;
-  connection.waitsFor = undefined;
-  Object.assign(session, { calls: [], sleep: 0, readsSnapshot: false });
+  Object.assign(connection, { waitsFor: undefined, wantedLock: undefined });
+  const hasParameters = script.prepared !== undefined && !session.hasLooseRules;
+  const parameters = hasParameters ? { types: new Map(), untyped: new Set() } : undefined;
+  Object.assign(session, { calls: [], sleep: 0, readsSnapshot: false, parameters });
   try {
     if (script.values && index === 0) checkRequest(session, statements);
     if (transaction.isAborted && !/^(ROLLBACK|ABORT|COMMIT|END|\\)/i.test(statement))
       throw new SqlError('25P02', 'current transaction is aborted, commands ignored until end of transaction block');
     const result = sleep(session, statement, ran?.result ?? run(session, statement), before, session.steps - steps);
-    return result && { ok: true, ...result };
+    return result && { ok: true, ...result, ...(result.notices && !script.values && { notices: undefined }) };
   } catch (error) {
     if (!(error instanceof SqlError || error instanceof NotSimulated || error instanceof Blocked)) throw error;
     transaction.changes = before;
     if (!(error instanceof Blocked)) return failed(session, statement, error);
-    const reason = leadsBack(session, error.by) ? DEADLOCK : waitFor(session, statement, error);
+    const reason = deadlockWith(session, error.by) ?? waitFor(session, statement, error);
     return reason && failed(session, statement, reason);
   }
 }
@@ -141,11 +146,14 @@ const DEADLOCK = new SqlError(
   '1213 (40001): Deadlock found when trying to get lock; try restarting transaction',
 );
 
-function leadsBack({ connection, connections }: Session, start: number): boolean {
+function deadlockWith({ connection, connections }: Session, start: number): SqlError | NotSimulated | null {
   const seen = new Set<number>();
   for (let id: number | undefined = start; id !== undefined && !seen.has(id); id = connections.get(id)?.waitsFor)
     seen.add(id);
-  return seen.has(connection.id);
+  if (!seen.has(connection.id)) return null;
+  // PostgreSQL would let the queued one go first.
+  const isQueued = [...seen].some((id) => connections.get(id)?.wantedLock?.mode === 'queued');
+  return isQueued ? new NotSimulated('reordering the queue for a lock') : DEADLOCK;
 }
 
 /** Checks a driver's query against its parameters. */
@@ -157,8 +165,8 @@ function checkRequest(session: Session, statements: readonly string[]): void {
   }
   if (prepared === undefined) return;
   if (statements.length > 1) throw new SqlError('42601', 'cannot insert multiple commands into a prepared statement');
-  parse(session, statements[0]!);
-  const tokens = statements[0]!.match(TOKENS.postgres)!;
+  const { tree } = parse(session, statements[0]!);
+  const tokens = takesParameters(tree) || session.hasLooseRules ? statements[0]!.match(TOKENS.postgres)! : [];
   const numbers = new Set(tokens.flatMap((token, i) => (tokens[i - 1] === '$' ? Number(token) || [] : [])));
   const count = [...numbers].reduce((a, b) => Math.max(a, b), 0);
   const unused = values.findIndex((_, i) => i < count && !numbers.has(i + 1));
@@ -194,6 +202,7 @@ function run(session: Session, text: string): SqlResult {
   const act = (STATEMENTS[name] ?? lacking()) as (session: Session, node: unknown, statement: Statement) => SqlResult;
   if (name !== 'TransactionStmt') chooseRows(session, statement);
   const result = act(session, as(name, statement.tree), statement);
+  checkParameters(session);
   // MySQL cannot roll back a definition, and commits what came before it.
   if (isMysql(session) && /^(CREATE|ALTER|DROP|TRUNCATE)/.test(result.tag)) commit(session);
   return result;

@@ -39,7 +39,8 @@ const CLIENTS = {
 };
 
 /** MySQL and the versions of MariaDB word these differently, so only their numbers are compared. */
-const comparable = (answer) => (/^(1052|1054|1064|1292|1366)/.test(answer.error) ? answer.error.slice(0, 12) : answer);
+const comparable = (answer) =>
+  /^(1052|1054|1064|1292|1366|1690)/.test(answer.error) ? answer.error.slice(0, 12) : answer;
 
 it.for(['postgres', 'mariadb'])('answers as %s does', async (name) => {
   const url = process.env[`RECORD_${name.toUpperCase()}`];

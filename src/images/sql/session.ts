@@ -1,6 +1,6 @@
 /** What the statements of one request see of their server. */
-import type { SqlResult } from '../../lib/clients/psql.ts';
-import type { Cell, Connection, Dialect, Script, ServerData, Settings } from './data.ts';
+import type { SqlNotice, SqlResult } from '../../lib/clients/psql.ts';
+import type { Cell, Connection, Dialect, Script, ServerData, Settings, Type } from './data.ts';
 import { NotSimulated } from './errors.ts';
 
 export interface Session {
@@ -28,6 +28,10 @@ export interface Session {
   readonly isLenient: boolean;
   /** True in a recorded past, where no script failed on a statement that is not simulated. */
   readonly skipsGaps: boolean;
+  /** True in a recorded past, where readers locked no table, and parameters and ranges were checked less. */
+  readonly hasLooseRules: boolean;
+  /** Of PostgreSQL's current statement: the types so far, and the parameters that have been used without one. */
+  parameters?: { types: Map<number, Type>; untyped: Set<number> };
   /** The functions that the current statement lends to SQLite. */
   calls: ((...args: Cell[]) => Cell)[];
   /** What the server is to do for other connections: end a statement or a session, or send notifications. */
@@ -60,6 +64,13 @@ export const isMysql = ({ dialect }: Session): boolean => dialect === 'mysql';
 
 export const ignoresForeignKeys = ({ connection }: Session): boolean => connection.settings.foreign_key_checks === '0';
 
-export function done(tag: string): SqlResult {
-  return { tag, columns: [], rows: [] };
+export function done(tag: string, ...notices: SqlNotice[]): SqlResult {
+  return { tag, columns: [], rows: [], ...(notices.length > 0 && { notices }) };
 }
+
+/** For `IF EXISTS` and `IF NOT EXISTS`. */
+export const skipping = (reason: string, code = '00000'): SqlNotice => ({
+  severity: 'NOTICE',
+  code,
+  message: `${reason}, skipping`,
+});

@@ -19,6 +19,12 @@ export interface SqlField extends Partial<Record<'bits' | 'length' | 'scale' | '
   table?: string | undefined;
 }
 
+export interface SqlNotice {
+  severity: 'NOTICE' | 'WARNING';
+  code: string;
+  message: string;
+}
+
 export interface SqlResult {
   tag: string;
   columns: string[];
@@ -29,6 +35,8 @@ export interface SqlResult {
   /** MySQL's first new serial number, and how many rows its `UPDATE` has really changed. */
   insertId?: number;
   changed?: number;
+  /** PostgreSQL's. Simplified: only a program's driver gets them. */
+  notices?: SqlNotice[];
 }
 
 /** The further fields of an error in PostgreSQL. `gap` names what is not simulated, if that is the cause. */

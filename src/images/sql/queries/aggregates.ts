@@ -1,10 +1,12 @@
 /** Aggregates and window functions. SQLite computes them, or collects the values where it lacks their type. */
+
 import type { Cell, Type } from '../data.ts';
 import { NotSimulated } from '../errors.ts';
 import { isMysql, type Session } from '../session.ts';
 import * as decimals from '../values/decimals.ts';
 import { arrayOf, BIGINT, FLOAT, isNumber, JSON_TYPE, JSONB, NUMERIC, TEXT } from '../values/types.ts';
 import { noFunction } from './functions.ts';
+import { leaveUntyped } from './parameters.ts';
 import { asJson, cast, computed, equalityKey, orderKey, settled, type Term } from './terms.ts';
 
 export const AGGREGATES = {
@@ -27,6 +29,7 @@ export function aggregate(
   given: readonly Term[],
   { distinct, order, after }: Clauses,
 ): Term {
+  if (name === 'count') leaveUntyped(session, given);
   const args = given.map(settled);
   const [first, second] = args;
   const native = (call: string, sql: string, type: Type): Term => ({
@@ -74,6 +77,7 @@ export function aggregate(
     if (type.kind === 'interval') throw new NotSimulated(`${name} of intervals`);
     throw noFunction(session, name, args);
   }
+  if (type.isSingle && name === 'sum' && !isMysql(session)) return cast(session, native(name, first.sql, FLOAT), type);
   if (type.kind === 'float' || (!isNumber(type) && type.kind !== 'bool'))
     return native(name, cast(session, first, FLOAT).sql, FLOAT);
   if (name === 'sum' && type.kind !== 'numeric') {

@@ -1,4 +1,5 @@
 /** Translates the expressions of a syntax tree into terms. */
+
 import type { A_Const, A_Expr, CaseExpr, FuncCall, Node, SortBy, SubLink } from '@pgsql/types';
 import { NotSimulated, SqlError } from '../errors.ts';
 import { isMysql, spend } from '../session.ts';
@@ -22,6 +23,7 @@ import {
 import { AGGREGATES, aggregate, WINDOW_FUNCTION } from './aggregates.ts';
 import { functionCall } from './functions.ts';
 import { compared, contains, noOperator, operation } from './operators.ts';
+import { leaveUntyped } from './parameters.ts';
 import { columnTerm, type Scope, within } from './scope.ts';
 import {
   cast,
@@ -114,6 +116,11 @@ function operator(scope: Scope, { kind, name, lexpr, rexpr }: A_Expr): Term {
   const right = list[0]!;
   if (!lexpr && sign === '-' && right.type.kind === 'interval')
     return operation(session, '*', right, constant(-1, INT));
+  // A sign keeps a short float short, and makes an unsigned integer signed.
+  if (!lexpr && (right.type.isSingle || right.type.isUnsigned))
+    return right.type.isSingle
+      ? operation(session, sign, constant(0, right.type), right)
+      : operation(session, sign, left, { ...right, type: { ...right.type, isUnsigned: undefined } });
   switch (kind) {
     case 'AEXPR_OP':
     case 'AEXPR_LIKE':
@@ -125,14 +132,18 @@ function operator(scope: Scope, { kind, name, lexpr, rexpr }: A_Expr): Term {
     case 'AEXPR_NULLIF':
       return functionCall(session, 'nullif', [left, right]);
     case 'AEXPR_IN': {
-      const [first, ...others] = unified(session, [left, ...list], 'compared', noOperator(sign)).map((term) =>
+      // PostgreSQL gives a longer list one type first.
+      const use = list.length > 1 && left.type.isSingle && !isMysql(session) ? 'returned' : 'compared';
+      const [first, ...others] = unified(session, [left, ...list], use, noOperator(sign)).map((term) =>
         equalityKey(session, term),
       );
       return bool(`${first} ${sign === '=' ? '' : 'NOT '}IN (${others})`);
     }
     case 'AEXPR_BETWEEN':
     case 'AEXPR_NOT_BETWEEN': {
-      const both = `${compared(session, '>=', left, right).sql} AND ${compared(session, '<=', left, list[1]!).sql}`;
+      const lower = compared(session, '>=', left, right);
+      // A parameter has its type by now.
+      const both = `${lower.sql} AND ${compared(session, '<=', left.parameter ? termOf(scope, lexpr!) : left, list[1]!).sql}`;
       return bool(kind === 'AEXPR_BETWEEN' ? both : `NOT (${both})`);
     }
     case 'AEXPR_OP_ANY':
@@ -177,6 +188,12 @@ function subquery(scope: Scope, { subLinkType: kind, subselect, testexpr, operNa
   const { session } = scope;
   const query = scope.select(scope, as('SelectStmt', subselect)!);
   if (kind === 'EXISTS_SUBLINK') return bool(`EXISTS (${query.sql()})`);
+  if (testexpr && isMysql(session) && as('SelectStmt', subselect)!.limitCount && !session.hasLooseRules)
+    throw new SqlError(
+      '0A000',
+      '',
+      `1235 (42000): This version of ${session.isMariaDb ? 'MariaDB' : 'MySQL'} doesn't yet support 'LIMIT & IN/ALL/ANY/SOME subquery'`,
+    );
   const left = testexpr && termOf(scope, testexpr);
   if (query.fields.length !== 1)
     throw new SqlError(
@@ -262,7 +279,8 @@ const TRANSLATIONS: { [Name in NodeName]?: (scope: Scope, fields: NodeOf<Name>) 
   ParamRef({ session }, { number = 0 }) {
     const value = session.script.values?.[number - 1];
     if (value === undefined) throw new SqlError('42P02', `there is no parameter $${number}`);
-    return constant(value, UNKNOWN);
+    const [term, type] = [constant(value, UNKNOWN), session.parameters?.types.get(number)];
+    return type ? cast(session, term, type) : { ...term, parameter: number };
   },
   TypeCast: (scope, { arg, typeName }) => cast(scope.session, termOf(scope, arg!), typeOf(scope.session, typeName!)),
   BoolExpr(scope, { boolop = '', args }) {
@@ -270,8 +288,11 @@ const TRANSLATIONS: { [Name in NodeName]?: (scope: Scope, fields: NodeOf<Name>) 
     const parts = termsOf(scope, args).map((term) => condition(scope.session, term, word).sql);
     return bool(word === 'NOT' ? `NOT ${parts[0]}` : parts.join(` ${word} `));
   },
-  NullTest: (scope, { arg, nulltesttype }) =>
-    bool(`${termOf(scope, arg!).sql} IS ${nulltesttype === 'IS_NULL' ? '' : 'NOT '}NULL`),
+  NullTest(scope, { arg, nulltesttype }) {
+    const term = termOf(scope, arg!);
+    leaveUntyped(scope.session, [term]);
+    return bool(`${term.sql} IS ${nulltesttype === 'IS_NULL' ? '' : 'NOT '}NULL`);
+  },
   BooleanTest(scope, { arg, booltesttype = '' }) {
     const test = booltesttype.replaceAll('_', ' ');
     return bool(`${condition(scope.session, termOf(scope, arg!), test).sql} ${test.replace('UNKNOWN', 'NULL')}`);

@@ -35,7 +35,7 @@ const keeping =
       ? typed([NUMERIC], NUMERIC, onDecimal)(session, args)
       : typed(
           [FLOAT],
-          args[0]?.type.kind === 'int' ? args[0].type : FLOAT,
+          args[0]?.type.kind === 'int' || (args[0]?.type.isSingle && !isMysql(session)) ? args[0].type : FLOAT,
           (value: number) => onNumber(value) + 0,
         )(session, args);
 

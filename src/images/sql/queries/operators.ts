@@ -1,10 +1,11 @@
 /** Comparisons, arithmetic, patterns, and the operators on text, times, arrays and JSON. */
+
 import type { Type } from '../data.ts';
 import { NotSimulated, SqlError } from '../errors.ts';
 import { isMysql, type Session } from '../session.ts';
 import { elementsOf, fitted } from '../values/cells.ts';
 import * as decimals from '../values/decimals.ts';
-import { normalJson, partOf } from '../values/json.ts';
+import { compactJson, normalJson, parseJson, partOf, stringIn } from '../values/json.ts';
 import { combined, DAY, intervalOf, shifted } from '../values/times.ts';
 import {
   BIGINT,
@@ -20,8 +21,10 @@ import {
   NUMERIC,
   TEXT,
   TIMESTAMP,
+  UNSIGNED_BIGINT,
 } from '../values/types.ts';
-import { cast, equalityKey, orderKey, settled, strict, type Term, unified } from './terms.ts';
+import { deduce } from './parameters.ts';
+import { cast, equalityKey, orderKey, settled, strict, type Term, unified, volatile } from './terms.ts';
 
 export const noOperator =
   (sign: string) =>
@@ -79,6 +82,9 @@ export function arithmetic(session: Session, sign: string, left: Term, right: Te
     '*': decimals.multiply,
     '/': (a: string, b: string) => decimals.divide(a, b, decimals.quotientScale(a, b, mysql)),
   }[sign];
+  const unsigned = [left, right].some((term) => term.type.isUnsigned);
+  if (unsigned && type.kind === 'int' && sign !== '%' && !session.hasLooseRules)
+    return unsignedResult(session, sign, terms);
   return strict(session, type, terms, (a, b) => {
     if ((sign === '/' || sign === '%') && Number(b) === 0) {
       if (mysql) return null;
@@ -87,6 +93,16 @@ export function arithmetic(session: Session, sign: string, left: Term, right: Te
     if (type.kind === 'numeric') return (onDecimals ?? decimals.remainder)(String(a), String(b));
     const result = ON_NUMBERS[sign]!(Number(a), Number(b));
     return fitted(type.kind === 'int' ? Math.trunc(result) : result, { type });
+  });
+}
+
+/** It is not computed ahead, so that `IF(n > 0, n - 1, 0)` does not fail. Simplified: the error has values for names. */
+function unsignedResult(session: Session, sign: string, terms: readonly Term[]): Term {
+  return volatile(session, UNSIGNED_BIGINT, terms, (a, b) => {
+    if (a === null || b === null) return null;
+    const result = ON_NUMBERS[sign]!(Number(a), Number(b));
+    if (result >= 0) return fitted(result, { type: UNSIGNED_BIGINT });
+    throw new SqlError('22003', '', `1690 (22003): BIGINT UNSIGNED value is out of range in '${a} ${sign} ${b}'`);
   });
 }
 
@@ -157,11 +173,12 @@ function pathOf(text: string): (string | number)[] {
 
 export function jsonPart(session: Session, sign: string, left: Term, right: Term): Term {
   if (!isJson(left.type)) throw noOperator(sign)(left.type, right.type);
+  deduce(session, right, TEXT);
   return strict(session, sign === '->' ? left.type : TEXT, [left, right], (json: string, key: string | number) => {
-    const part = (isMysql(session) ? pathOf(String(key)) : [key]).reduce(partOf, JSON.parse(json) as unknown);
+    const part = (isMysql(session) ? pathOf(String(key)) : [key]).reduce(partOf, parseJson(json));
     if (part === undefined || (part === null && sign === '->>' && !isMysql(session))) return null;
-    if (sign === '->>' && typeof part === 'string') return part;
-    return left.type.kind === 'jsonb' ? normalJson(part) : JSON.stringify(part);
+    if (sign === '->>' && typeof part === 'string') return stringIn(part);
+    return left.type.kind === 'jsonb' ? normalJson(part) : compactJson(part);
   });
 }
 

@@ -231,12 +231,12 @@ function translateSelect(outer: Scope, node: SelectStmt, titles?: readonly strin
     const items = parts
       ? [addSource(scope, `(${parts.sql})`, parts.fields, {})]
       : (node.fromClause ?? []).map((item) => addItem(scope, item));
-    const where = whereClause && conditionOf(scope, whereClause, 'WHERE');
     const targets = all('ResTarget', node.targetList);
     const grouping: Grouping = { grouped: new Set() };
     const groups = groupsOf(scope, node, targets, grouping);
     scope.grouping = grouping;
     const fields: Result[] = parts ? fieldsOf(scope) : resultsOf(scope, targets, titles);
+    const where = whereClause && conditionOf(scope, whereClause, 'WHERE');
     if (isMysql(session)) scope.results = fields;
     const having = havingClause && condition(session, termOf(scope, havingClause), 'HAVING');
     const order = all('SortBy', sortClause).map((item) => {

@@ -1,10 +1,12 @@
 /** Translates the items of `FROM`, and adds their columns to the scope. */
+
 import type { Alias, JoinExpr, Node, RangeFunction, RangeVar } from '@pgsql/types';
 import type { Table } from '../data.ts';
 import { SqlError, unknownColumn } from '../errors.ts';
 import { isMysql } from '../session.ts';
 import { tableNamed } from '../store/catalogue.ts';
 import { mirrorOf } from '../store/mirror.ts';
+import { shareTable } from '../store/table-locks.ts';
 import { as, itemsOf, lacking, namesOf } from '../syntax/parse.ts';
 import { INT } from '../values/types.ts';
 import { catalogueNamed } from './catalogues.ts';
@@ -54,6 +56,7 @@ export function addTable(scope: Scope, name: RangeVar): string {
     return item;
   }
   const table = tableNamed(scope.session, name);
+  shareTable(scope.session, table);
   if (!table.query) return addSource(scope, mirrorOf(scope.session, table).name, table.columns, alias, table);
   const query = scope.select({ ...inner(scope), outer: undefined, named: new Map() }, as('SelectStmt', table.query)!);
   // A view keeps the columns that it had at first.

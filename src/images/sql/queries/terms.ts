@@ -2,20 +2,24 @@
  * A term is an expression for SQLite, with the type that the real server would give it. SQLite has no such types, so
  * whatever depends on them is a JavaScript function, which SQLite calls through `js`.
  */
+
 import { type Cell, type Kind, quote, type Row, type Type } from '../data.ts';
 import { NotSimulated, SqlError } from '../errors.ts';
 import { isMysql, type Session, spend } from '../session.ts';
 import { elementsOf, fitted, jsonValueOf, readCell, type Target, textOf, type Value } from '../values/cells.ts';
 import { decimal, round } from '../values/decimals.ts';
 import { DAY, floorTo, intervalOf, lengthOf } from '../values/times.ts';
-import { BIGINT, BOOL, FLOAT, isJson, isMoment, isNumber, NUMERIC, TEXT, TIMESTAMP } from '../values/types.ts';
+import { BIGINT, BOOL, FLOAT, isJson, isMoment, isNumber, NUMERIC, TEXT, TIMESTAMP, VARCHAR } from '../values/types.ts';
 import { MAX_TEXT, sqlite, stepsFor } from '../wasm/sqlite.ts';
+import { deduce } from './parameters.ts';
 
 export interface Term {
   readonly sql: string;
   readonly type: Type;
   /** Present if it is known without SQLite. */
   readonly value?: Cell;
+  /** Its number, if it is a parameter of PostgreSQL. */
+  readonly parameter?: number;
 }
 
 const STEPS_PER_QUERY = 200;
@@ -98,7 +102,10 @@ function converter(session: Session, from: Type, target: Target, occasion: Occas
     return (value) => {
       if (to.kind === 'bool') return Number(Number(value) !== 0);
       if (to.kind === 'numeric')
-        return fitted(decimal(String(from.kind === 'float' ? Number(Number(value).toPrecision(15)) : value)), target);
+        return fitted(
+          decimal(String(from.kind === 'float' ? Number(Number(value).toPrecision(from.isSingle ? 6 : 15)) : value)),
+          target,
+        );
       if (to.kind === 'float' || typeof value === 'string')
         return fitted(Number(to.kind === 'int' ? round(String(value), 0) : value), target);
       // A float's half goes to the even neighbour.
@@ -132,7 +139,9 @@ export function converted(
   occasion: Occasion = 'expression',
 ): Term | null {
   const { type } = target;
-  const isWider = (type.bits ?? 0) >= (term.type.bits ?? 0) && type.isUnsigned === term.type.isUnsigned;
+  deduce(session, term, type);
+  const isWider =
+    (type.bits ?? 0) >= (term.type.bits ?? 0) && type.isUnsigned === term.type.isUnsigned && !type.isSingle;
   const isUnlimited = type.length === undefined && type.scale === undefined && !type.labels && !type.element;
   if (term.type === type || (term.type.kind === type.kind && isUnlimited && isWider)) return { ...term, type };
   const convert = converter(session, term.type, target, occasion);
@@ -141,7 +150,8 @@ export function converted(
 
 export function cast(session: Session, term: Term, type: Type): Term {
   // A cast cuts text that is too long.
-  const text = type.kind === 'text' && type.length !== undefined ? cast(session, term, TEXT) : undefined;
+  const text =
+    type.kind === 'text' && type.length !== undefined ? cast(session, term, { ...type, length: undefined }) : undefined;
   if (text) return strict(session, type, [text], (value: string) => [...value].slice(0, type.length).join(''));
   const result = converted(session, term, { type }, 'cast');
   if (!result) throw new SqlError('42846', `cannot cast type ${term.type.title} to ${type.title}`);
@@ -153,7 +163,8 @@ const RANKS: readonly Kind[] = ['bool', 'int', 'numeric', 'float', 'date', 'time
 /** Returns the type to which both can be converted, or null. */
 function wider(session: Session, a: Type, b: Type): Type | null {
   const isNumeric = (type: Type): boolean => isNumber(type) || (type.kind === 'bool' && isMysql(session));
-  if (a.kind === b.kind && (a.kind !== 'enum' || a.title === b.title)) return (b.bits ?? 0) > (a.bits ?? 0) ? b : a;
+  if (a.kind === b.kind && (a.kind !== 'enum' || a.title === b.title))
+    return (b.bits ?? 0) > (a.bits ?? 0) || a.isSingle ? b : a;
   if ((isNumeric(a) && isNumeric(b)) || (isMoment(a) && isMoment(b)))
     return RANKS.indexOf(a.kind) > RANKS.indexOf(b.kind) ? a : b;
   return null;
@@ -183,7 +194,11 @@ export function unified(
       ([a, b].some((one) => isNumber(one) || one.kind === 'bool') ? FLOAT : TEXT)
     );
   }, types[0] ?? TEXT);
-  if (type.kind === 'unknown' || type.kind === 'text' || (type.kind === 'enum' && isMysql(session))) type = TEXT;
+  // PostgreSQL has no operators on `varchar` itself, but a result keeps that type.
+  if (use === 'returned' && type.title === VARCHAR.title && !isMysql(session)) type = VARCHAR;
+  else if (type.isSingle && (isMysql(session) || (use === 'compared' && types.some((one) => !one.isSingle))))
+    type = FLOAT;
+  else if (type.kind === 'unknown' || type.kind === 'text' || (type.kind === 'enum' && isMysql(session))) type = TEXT;
   else if (type.kind === 'numeric') type = NUMERIC;
   else if (type.kind === 'int' && isMysql(session)) type = BIGINT;
   // An integer is a float or a wider integer already, and without a call SQLite can use its index.

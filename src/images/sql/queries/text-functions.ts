@@ -1,27 +1,38 @@
 /** The functions on text and JSON. */
+
 import { byteLength } from '../../../lib/text/bytes.ts';
 import type { Cell, Type } from '../data.ts';
-import { NotSimulated } from '../errors.ts';
+import { NotSimulated, SqlError } from '../errors.ts';
 import { isMysql, type Session } from '../session.ts';
 import { INT, JSON_TYPE, JSONB, TEXT } from '../values/types.ts';
 import { MAX_TEXT } from '../wasm/sqlite.ts';
 import { jsonPart } from './operators.ts';
+import { leaveUntyped } from './parameters.ts';
 import { binary, type Definition, type Definitions, typed, unary } from './signatures.ts';
 import { asJson, cast, computed, settled, strict, type Term } from './terms.ts';
 
-const texts = (session: Session, args: Term[]): Term[] => args.map((arg) => cast(session, arg, TEXT));
+/** Converts arguments that may have any type. */
+function texts(session: Session, args: Term[]): Term[] {
+  leaveUntyped(session, args);
+  return args.map((arg) => cast(session, settled(arg), TEXT));
+}
 
 const jsonObject =
   (type: Type): Definition =>
   (session, args) => {
-    const parts = args.map((arg, i) => asJson(session, i % 2 ? settled(arg) : cast(session, arg, TEXT)));
+    leaveUntyped(session, args);
+    const parts = args.map(settled).map((arg, i) => asJson(session, i % 2 ? arg : cast(session, arg, TEXT)));
     const write = (...cells: Cell[]): string =>
       `{${cells.map((cell, i) => (i % 2 ? ` : ${cell}` : `${i ? ', ' : ''}${cell}`)).join('')}}`;
     return args.length % 2 ? null : cast(session, computed(session, JSON_TYPE, parts, write), type);
   };
 
 const toJson = (type: Type): Definition =>
-  unary((session, value) => cast(session, { ...asJson(session, value), type: JSON_TYPE }, type));
+  unary((session, value) => {
+    if (value.type.kind === 'unknown' && !session.hasLooseRules)
+      throw new SqlError('42804', 'could not determine polymorphic type because input has type unknown');
+    return cast(session, { ...asJson(session, value), type: JSON_TYPE }, type);
+  });
 
 const trimming = (start: boolean, end: boolean): Definition =>
   typed(
@@ -87,8 +98,12 @@ export const TEXT_FUNCTIONS: Definitions = {
         cells.join(''),
       ),
     concat_ws: (session, args) =>
-      computed(session, TEXT, texts(session, args), (separator, ...cells) =>
-        separator === null ? null : cells.filter((cell) => cell !== null).join(String(separator)),
+      computed(
+        session,
+        TEXT,
+        [...args.slice(0, 1).map((arg) => cast(session, arg, TEXT)), ...texts(session, args.slice(1))],
+        (separator, ...cells) =>
+          separator === null ? null : cells.filter((cell) => cell !== null).join(String(separator)),
       ),
   },
   postgres: {

@@ -1,6 +1,6 @@
 /** `BEGIN`, `COMMIT`, `ROLLBACK` and savepoints. */
 import type { TransactionStmt } from '@pgsql/types';
-import type { SqlResult } from '../../../lib/clients/psql.ts';
+import type { SqlNotice, SqlResult } from '../../../lib/clients/psql.ts';
 import { SqlError } from '../errors.ts';
 import { done, isMysql, type Session } from '../session.ts';
 import { ISOLATION, settingOf } from '../settings.ts';
@@ -34,6 +34,13 @@ export function start(session: Session, level?: string): void {
   settleIsolation(session);
 }
 
+const NOT_BEGUN: SqlNotice = { severity: 'WARNING', code: '25P01', message: 'there is no transaction in progress' };
+const ALREADY_BEGUN: SqlNotice = {
+  severity: 'WARNING',
+  code: '25001',
+  message: 'there is already a transaction in progress',
+};
+
 export function control(
   session: Session,
   { kind, options, savepoint_name: name = '', chain }: TransactionStmt,
@@ -41,16 +48,18 @@ export function control(
   const transaction = begin(session, 'statement');
   if (chain) lacking('this mode of a transaction');
   if (kind === 'TRANS_STMT_BEGIN' || kind === 'TRANS_STMT_START') {
+    const warnings = transaction.scope === 'client' ? [ALREADY_BEGUN] : [];
     start(session, levelOf(options));
-    return done(kind === 'TRANS_STMT_BEGIN' ? 'BEGIN' : 'START TRANSACTION');
+    return done(kind === 'TRANS_STMT_BEGIN' ? 'BEGIN' : 'START TRANSACTION', ...warnings);
   }
+  const warnings = transaction.scope === 'client' ? [] : [NOT_BEGUN];
   if (kind === 'TRANS_STMT_COMMIT' && !transaction.isAborted) {
     commit(session);
-    return done('COMMIT');
+    return done('COMMIT', ...warnings);
   }
   if (kind === 'TRANS_STMT_COMMIT' || kind === 'TRANS_STMT_ROLLBACK') {
     rollBack(session);
-    return done('ROLLBACK');
+    return done('ROLLBACK', ...warnings);
   }
   if (name === '') lacking('two-phase commit');
   if (transaction.scope !== 'client' && !isMysql(session))

@@ -1,12 +1,13 @@
 /** Creates, alters and drops tables, views, indexes and enum types. */
+
 import type * as Tree from '@pgsql/types';
-import type { SqlResult } from '../../../lib/clients/psql.ts';
+import type { SqlNotice, SqlResult } from '../../../lib/clients/psql.ts';
 import type { Column, Constraint, Row, Table } from '../data.ts';
 import { mysqlSyntaxError, SqlError } from '../errors.ts';
 import { conditionOf } from '../queries/expressions.ts';
 import { rootScope } from '../queries/select.ts';
 import { cellOf, constant, settled } from '../queries/terms.ts';
-import { done, ignoresForeignKeys, isMysql, type Session } from '../session.ts';
+import { done, ignoresForeignKeys, isMysql, type Session, skipping } from '../session.ts';
 import {
   databaseOf,
   findTable,
@@ -20,6 +21,7 @@ import {
   tableNamed,
   tablesIn,
 } from '../store/catalogue.ts';
+import { lockTable } from '../store/table-locks.ts';
 import { allTables, define, holderOf, rowsOf, waitFor } from '../store/transactions.ts';
 import { TOUCHED, UNSIGNED } from '../syntax/mysql.ts';
 import { all, as, itemsOf, lacking, namesOf, type Statement } from '../syntax/parse.ts';
@@ -246,7 +248,8 @@ function lostRace(name: string): SqlError {
 export function createTable(session: Session, node: Tree.CreateStmt, { firstSerial = 1 }: Statement): SqlResult {
   const empty = newTable(session, node.relation!);
   if (!empty && session.script.pause?.isRival) throw lostRace(node.relation!.relname!);
-  if (!empty && node.if_not_exists) return done('CREATE TABLE');
+  if (!empty && node.if_not_exists)
+    return done('CREATE TABLE', skipping(alreadyExists(node.relation!.relname!).message, '42P07'));
   if (!empty) throw alreadyExists(node.relation!.relname!);
   const { tableElts: parts = [] } = node;
   const definitions = parts.flatMap((part) => as('ColumnDef', part) ?? []);
@@ -277,6 +280,7 @@ export function createView(session: Session, { view, query, replace, aliases }: 
   const old = findTable(session, view!);
   const table = newTable(session, view!) ?? (replace && old?.query ? old : null);
   if (!table) throw alreadyExists(view!.relname!);
+  if (old) lockTable(session, old);
   const scope = rootScope(session);
   const columns = scope
     .select(scope, as('SelectStmt', query)!)
@@ -288,9 +292,10 @@ export function createView(session: Session, { view, query, replace, aliases }: 
 export function createIndex(session: Session, node: Tree.IndexStmt): SqlResult {
   const { idxname, unique, whereClause } = node;
   const table = storedTable(session, node.relation!);
+  if (isMysql(session)) lockTable(session, table);
   const tables = isMysql(session) ? [table] : tablesIn(session, table.database);
   if (tables.some(({ constraints }) => constraints.some(({ name }) => name === idxname))) {
-    if (node.if_not_exists) return done('CREATE INDEX');
+    if (node.if_not_exists) return done('CREATE INDEX', skipping(alreadyExists(idxname!).message, '42P07'));
     throw alreadyExists(idxname!, `1061 (42000): Duplicate key name '${idxname}'`);
   }
   const keys = all('IndexElem', node.indexParams).flatMap(({ name }) => (name ? { String: { sval: name } } : []));
@@ -325,6 +330,8 @@ const mentions = ({ check, columns }: Constraint, name: string): boolean =>
   columns.includes(name) || JSON.stringify(check ?? '').includes(JSON.stringify({ sval: name }));
 
 function alter(session: Session, table: Table, { subtype, name = '', def, missing_ok }: Tree.AlterTableCmd): void {
+  // PostgreSQL lets others read on while it adds a foreign key.
+  if (isMysql(session) || as('Constraint', def)?.contype !== 'CONSTR_FOREIGN') lockTable(session, table);
   const rows = rowsOf(session, table);
   const has = (column: string): boolean => table.columns.some((one) => isSameName(session, one.name, column));
   const definition = as('ColumnDef', def);
@@ -420,6 +427,7 @@ export function rename(
 ): SqlResult {
   if (renameType !== 'OBJECT_TABLE' && renameType !== 'OBJECT_COLUMN') lacking();
   const table = storedTable(session, relation!);
+  lockTable(session, table);
   const rows = [...rowsOf(session, table)];
   if (renameType === 'OBJECT_TABLE') {
     if (findTable(session, { ...relation, relname: newname })) throw alreadyExists(newname);
@@ -456,6 +464,7 @@ export function drop(
   { removeType = 'OBJECT_TABLE', objects = [], missing_ok, behavior }: Tree.DropStmt,
 ): SqlResult {
   const noun = /^OBJECT_(TABLE|VIEW|INDEX)$/.exec(removeType)?.[1] ?? lacking();
+  const notices: SqlNotice[] = [];
   const tables = objects.flatMap((object) => {
     const [relname = '', schemaname] = namesOf(itemsOf(object)).toReversed();
     const database = databaseOf(session, { relname, schemaname });
@@ -471,6 +480,8 @@ export function drop(
         noun === 'INDEX' ? undefined : `1051 (42S02): Unknown table '${database}.${relname}'`,
         { missing: relname },
       );
+    if (table) lockTable(session, table);
+    else notices.push(skipping(`${noun.toLowerCase()} "${relname}" does not exist`));
     if (table && noun === 'INDEX') redefine(session, withoutConstraints(table, isIndex), rowsOf(session, table));
     else if (table && (noun === 'VIEW') !== Boolean(table.query))
       throw new SqlError('42809', `"${relname}" is not a ${noun.toLowerCase()}`);
@@ -485,13 +496,14 @@ export function drop(
         `cannot drop table ${parent} because other objects depend on it`,
         `3730 (HY000): Cannot drop table '${parent}' referenced by a foreign key constraint '${key.name}' on table '${table.name}'.`,
       );
+    lockTable(session, table);
     define(session, table.id, {
       ...withoutConstraints(table, (one) => one === key),
       rows: [...rowsOf(session, table)],
     });
   }
   for (const { id } of tables) define(session, id, null);
-  return done(`DROP ${noun}`);
+  return done(`DROP ${noun}`, ...notices);
 }
 
 export function truncate(session: Session, { relations, restart_seqs, behavior }: Tree.TruncateStmt): SqlResult {
@@ -505,6 +517,7 @@ export function truncate(session: Session, { relations, restart_seqs, behavior }
       );
     tables.push(left.table);
   }
+  for (const table of tables) lockTable(session, table);
   const restarted = (column: Column): Column =>
     column.serial && (restart_seqs || isMysql(session)) ? { ...column, serial: 0 } : column;
   for (const table of tables) define(session, table.id, { ...table, columns: table.columns.map(restarted), rows: [] });

@@ -98,7 +98,11 @@ function refuseIdentity(column: Column, message: string): void {
 function assignmentsOf(scope: Scope, table: Table, targets: readonly ResTarget[]): Map<number, Term> {
   const { session } = scope;
   const terms = new Map<number, Term>();
-  for (const { name = '', indirection, val } of targets) {
+  const read = (val: Node | undefined): Term | undefined =>
+    as('SetToDefault', val) ? undefined : within(scope, 'UPDATE', () => termOf(scope, val!));
+  // PostgreSQL reads all values before it converts any, which decides the types of parameters.
+  const values = isMysql(session) ? [] : targets.map(({ val }) => read(val));
+  for (const [i, { name = '', indirection, val }] of targets.entries()) {
     // MySQL allows the table's name before the column's.
     if (indirection && !isMysql(session) && !as('String', indirection[0])) lacking('assigning to a part of a value');
     const place = placeOf(session, table, (isMysql(session) && as('String', indirection?.[0])?.sval) || name);
@@ -112,14 +116,7 @@ function assignmentsOf(scope: Scope, table: Table, targets: readonly ResTarget[]
       );
     else {
       refuseIdentity(column, `column "${name}" can only be updated to DEFAULT`);
-      terms.set(
-        place,
-        assigned(
-          session,
-          within(scope, 'UPDATE', () => termOf(scope, val!)),
-          column,
-        ),
-      );
+      terms.set(place, assigned(session, values[i] ?? read(val)!, column));
     }
     if (isMysql(session)) scope.sources[0]!.fields[place] = { ...terms.get(place)!, name: column.name };
   }
@@ -199,6 +196,7 @@ function givenRows(
   table: Table,
   node: InsertStmt,
   places: readonly number[],
+  isAdjusted: boolean,
 ): (readonly (Cell | undefined)[])[] {
   const { session } = scope;
   const source = as('SelectStmt', node.selectStmt);
@@ -216,22 +214,14 @@ function givenRows(
     const column = table.columns[places[i]!]!;
     if (node.override !== 'OVERRIDING_SYSTEM_VALUE')
       refuseIdentity(column, `cannot insert a non-DEFAULT value into column "${column.name}"`);
-    return assigned(session, term, column);
+    return assigned(session, term, isAdjusted ? { ...column, isAdjusted } : column);
   };
   if (source.valuesLists)
     return source.valuesLists.map(itemsOf).map((items) => {
       checkCount(items);
-      return items.map((item, i) =>
-        as('SetToDefault', item)
-          ? undefined
-          : cellOf(
-              session,
-              forColumn(
-                within(scope, 'VALUES', () => termOf(scope, item)),
-                i,
-              ),
-            ),
-      );
+      return items
+        .map((item) => (as('SetToDefault', item) ? undefined : within(scope, 'VALUES', () => termOf(scope, item))))
+        .map((term, i) => term && cellOf(session, forColumn(term, i)));
     });
   const query = scope.select(scope, source);
   checkCount(query.fields);
@@ -289,7 +279,20 @@ function upsertOf(
   return { where, terms: assignmentsOf(own, table, all('ResTarget', targetList)) };
 }
 
-export function insert(session: Session, node: InsertStmt, { onDuplicate }: Statement): SqlResult {
+/** The errors that `IGNORE` turns into warnings, by writing another value or skipping the row. */
+const IGNORED = /^(1048|1062|1264|1265|1292|1364|1366|1452|3819|4025) /;
+
+export function insert(session: Session, node: InsertStmt, statement: Statement): SqlResult {
+  try {
+    return insertRows(session, node, statement);
+  } catch (error) {
+    if (statement.onDuplicate === 'ignore' && error instanceof SqlError && IGNORED.test(error.mysql ?? ''))
+      lacking('ignoring a row that is invalid in this way');
+    throw error;
+  }
+}
+
+function insertRows(session: Session, node: InsertStmt, { onDuplicate }: Statement): SqlResult {
   const table = storedTable(session, node.relation!);
   if (node.withClause) lacking('WITH before INSERT');
   const scope = rootScope(session);
@@ -307,14 +310,15 @@ export function insert(session: Session, node: InsertStmt, { onDuplicate }: Stat
   const clause = node.onConflictClause;
   const arbiters = clause || onDuplicate ? arbitersOf(session, table, clause ?? {}) : [];
   const isUpsert = clause?.action === 'ONCONFLICT_UPDATE';
+  const given = givenRows(scope, table, node, places, onDuplicate === 'ignore');
   // The servers find its mistakes even if there is no conflict.
   if (isUpsert) upsertOf(scope, table, node);
   const serial = table.columns.findIndex((column) => column.serial !== undefined);
   const written = new Set<Row>();
   let count = 0;
   let insertId: Cell = 0;
-  for (const given of givenRows(scope, table, node, places)) {
-    const row = table.columns.map((column, i) => filled(session, column, given[places.indexOf(i)]));
+  for (const cells of given) {
+    const row = table.columns.map((column, i) => filled(session, column, cells[places.indexOf(i)]));
     if (arbiters.length > 0) checkValues(session, table, row);
     const rivals = [...new Set(arbiters.flatMap((key) => rivalsOf(session, table, key, row)))];
     const [old] = rivals;

@@ -10,13 +10,13 @@ import { ignoresForeignKeys, isMysql, type Session, spend } from '../session.ts'
 import { isUnique, placesOf, referencesTo } from '../store/catalogue.ts';
 import { addRow, allTables, removeRow, rowsWith } from '../store/transactions.ts';
 import { lacking } from '../syntax/parse.ts';
-import { shown } from '../values/cells.ts';
+import { shown, type Target } from '../values/cells.ts';
 
 const STEPS_PER_ROW = 50;
 const MAX_CASCADE = 200;
 
 /** Converts a term for a column. */
-export function assigned(session: Session, term: Term, column: Column, what = 'expression'): Term {
+export function assigned(session: Session, term: Term, column: Column & Target, what = 'expression'): Term {
   const result = converted(session, term, column, 'assignment');
   if (result) return result;
   throw new SqlError(

@@ -3,6 +3,7 @@
  * A statement that needs a row which another transaction has changed waits for that one.
  * Simplified: MySQL locks only rows, and not the gaps between them.
  */
+
 import {
   type Cell,
   type Changes,
@@ -29,6 +30,7 @@ import {
 } from './heap.ts';
 import { deliver } from './notifications.ts';
 import { checkUnchanged, hideEarlierVersions, noteOrigin, takeSnapshot } from './snapshots.ts';
+import { shareTable } from './table-locks.ts';
 
 const MAX_ROWS = 500_000;
 
@@ -44,7 +46,7 @@ export function begin({ connection, now }: Session, scope: Transaction['scope'])
 
 const changesOf = (session: Session): Changes => begin(session, 'statement').changes;
 
-export function copyOf({ tables, drafts, notifications }: Changes): Changes {
+export function copyOf({ tables, drafts, locks, notifications }: Changes): Changes {
   const copied = ({ rows, replaced, removed, locked }: Draft): Draft => ({
     rows: [...rows],
     replaced: [...replaced],
@@ -54,6 +56,7 @@ export function copyOf({ tables, drafts, notifications }: Changes): Changes {
   return {
     tables: new Map(tables),
     drafts: new Map([...drafts].map(([id, draft]) => [id, copied(draft)])),
+    locks: locks && new Map(locks),
     notifications: notifications && new Map(notifications),
   };
 }
@@ -114,6 +117,7 @@ export function allTables(session: Session): Table[] {
 /** Returns the rows that the current statement reads. */
 export function visibleIn(session: Session, table: Table): View {
   const { drafts, tables } = changesOf(session);
+  shareTable(session, table);
   if (!session.readsSnapshot || tables.has(table.id)) return viewOf(table, undefined, drafts.get(table.id));
   // The draft keeps others from altering the table.
   const draft = draftOf(session, table);
@@ -136,9 +140,11 @@ export function waitFor(session: Session, lock: Blocked['lock'], holds: (changes
   if (holder !== undefined) throw new Blocked(holder, lock);
 }
 
-function draftOf(session: Session, { id }: Table): Draft {
+function draftOf(session: Session, table: Table): Draft {
+  const { id } = table;
   const { drafts } = changesOf(session);
   if (!drafts.has(id)) {
+    shareTable(session, table);
     waitFor(session, 'table', ({ tables }) => tables.has(id));
     drafts.set(id, { rows: [], replaced: [], removed: [], locked: [] });
   }

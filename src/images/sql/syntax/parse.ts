@@ -1,13 +1,17 @@
 /** Turns a statement of either dialect into PostgreSQL's syntax tree, and helps to read that. */
+
 import type { Node } from '@pgsql/types';
 import { memoized } from '../../../lib/memoized.ts';
 import { mysqlSyntaxError, NotSimulated, SqlError } from '../errors.ts';
 import { isMysql, type Session } from '../session.ts';
 import { parsePostgres } from '../wasm/postgres-parser.ts';
 import { fromMysql, type MysqlExtras } from './mysql.ts';
+import { misplacedParameter } from './parameters.ts';
 
 export interface Statement extends MysqlExtras {
   readonly tree: Node;
+  /** Present if only the library's grammar allows it. */
+  readonly misplaced?: ReturnType<typeof misplacedParameter>;
 }
 
 /** The words that a statement of MySQL can start with. */
@@ -35,14 +39,17 @@ const PARSERS = {
     const parsed = parsePostgres(statement);
     if ('error' in parsed) throw new SqlError('42601', parsed.error, undefined, { position: String(parsed.position) });
     if (!parsed.tree) throw new NotSimulated();
-    return { tree: parsed.tree };
+    return { tree: parsed.tree, misplaced: misplacedParameter(statement) };
   }),
 };
 
 /** The tree is shared, and must not be changed. */
 export function parse(session: Session, statement: string): Statement {
   if (statement.includes('\0')) throw new SqlError('22021', 'invalid byte sequence for encoding "UTF8": 0x00');
-  return PARSERS[isMysql(session) && session.isMariaDb ? 'mariadb' : session.dialect](statement);
+  const parsed = PARSERS[isMysql(session) && session.isMariaDb ? 'mariadb' : session.dialect](statement);
+  if (!parsed.misplaced || session.hasLooseRules) return parsed;
+  const { name, position } = parsed.misplaced;
+  throw new SqlError('42601', `syntax error at or near "${name}"`, undefined, { position: String(position) });
 }
 
 type KeysOf<Union> = Union extends unknown ? keyof Union : never;

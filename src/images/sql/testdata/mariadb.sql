@@ -91,3 +91,21 @@ SHOW VARIABLES LIKE 'autocommit'
 SET max_connections = 5
 SET wait_timeout = 'long'
 KILL 999999
+CREATE TABLE f (id INT PRIMARY KEY, n VARCHAR(5), stock INT UNSIGNED, r FLOAT, t TIMESTAMP NULL, d DATETIME)
+INSERT INTO f VALUES (1, 'ann', 0, 0.1, '1970-01-01 00:00:01', '1960-01-01')
+INSERT IGNORE INTO f (id, n, stock, r) VALUES (2, 'toolong', -4, 1234567.8), (3, 1234567, 5000000000, NULL)
+SELECT id, n, stock, r FROM f
+SELECT stock - 1 FROM f
+UPDATE f SET stock = stock - 1
+UPDATE f SET n = 'x' WHERE stock + -1 >= 0
+SELECT -stock, stock - 1.0, CAST(stock AS SIGNED) - 1, IF(stock > 0, stock - 1, 0) FROM f
+SELECT CAST(0 AS UNSIGNED) - 1
+INSERT INTO f (id) VALUES (1) ON DUPLICATE KEY UPDATE stock = IF(stock > 0, stock - 1, 7)
+SELECT id FROM f WHERE id IN (SELECT id FROM f LIMIT 1)
+SELECT id FROM f WHERE id IN (SELECT id FROM (SELECT id FROM f ORDER BY id LIMIT 1) s)
+INSERT INTO f (id, t) VALUES (4, '1960-01-01')
+UPDATE f SET t = '2200-01-01'
+UPDATE f SET t = d
+SELECT id FROM f WHERE t > '1960-01-01'
+SELECT CAST('12.7' AS SIGNED), CAST(12.7 AS SIGNED), CAST('-1e3x' AS SIGNED), CAST(n AS UNSIGNED) FROM f WHERE id = 1
+SELECT r = 0.1, r = '0.1', r > 0.1, r * 2 FROM f WHERE id = 1

@@ -186,3 +186,41 @@ SHOW lock_timeout
 RESET statement_timeout
 SELECT pg_notify('', 'x')
 SELECT 'L'::"Size"::text
+CREATE TABLE f (id int, r real, v varchar(9), t text)
+INSERT INTO f VALUES (1, 0.1, 'a', 'a'), (2, 16777217, 'b', 'b')
+NOTIFY ch, $1 -- ["hello"]
+SELECT 'é $2', now() - interval $1 -- ["1 day"]
+SELECT $1::int, date $2 -- ["1", "2020-01-01"]
+SELECT timestamp $1 -- ["2020-01-01"]
+SELECT extract($1 FROM now()) -- ["year"]
+SET statement_timeout = $1 -- ["5000"]
+CREATE USER u PASSWORD $1 -- ["x"]
+CREATE TABLE g (n text DEFAULT $1) -- ["x"]
+CREATE VIEW g AS SELECT * FROM f WHERE id = $1 -- ["1"]
+SELECT concat('%', $1, '%') -- ["a"]
+SELECT concat('%', $1::text, $1), concat_ws($2, 'a', 'b') -- ["a", "-"]
+SELECT concat_ws('-', $1) -- ["a"]
+SELECT json_build_object('a', $1) -- ["a"]
+SELECT count($1) -- ["a"]
+SELECT to_json($1) -- ["a"]
+SELECT $1 IS NULL -- ["a"]
+SELECT id FROM f WHERE $1 IS NULL OR id = $1 -- [null]
+SELECT id FROM f WHERE id = $1 OR $1 IS NULL -- [null]
+SELECT json_build_object('a', $1) FROM f WHERE id = $1 -- ["1"]
+SELECT id = $1, json_build_object('a', $1) FROM f WHERE t <> $1::text OR $1 IS NULL -- ["1"]
+SELECT id FROM f WHERE id = $1 OR t = $1 -- ["1"]
+SELECT id FROM f WHERE $1 = '' OR id = $1 -- ["1"]
+SELECT id FROM f WHERE v = $1 OR t = $1 OR v LIKE $1 -- ["a"]
+UPDATE f SET t = CASE WHEN $1 IS NULL THEN t ELSE t END WHERE id = $1 -- ["1"]
+UPDATE f SET t = $1 WHERE id = $1 -- ["9"]
+UPDATE f SET v = $1, t = CASE WHEN $1 = 'x' THEN t END -- ["a"]
+UPDATE f SET v = $1, t = coalesce($1, v) WHERE id = 9 -- ["a"]
+INSERT INTO f (id, t) VALUES ($1, $1) -- ["3"]
+INSERT INTO f (v) SELECT $1 WHERE NOT EXISTS (SELECT 1 FROM f WHERE v = $1) -- ["a"]
+INSERT INTO f (v) SELECT $1 WHERE NOT EXISTS (SELECT 1 FROM f WHERE v = $1::varchar(9)) -- ["a"]
+INSERT INTO f (t) SELECT $1 WHERE NOT EXISTS (SELECT 1 FROM f WHERE t = $1) -- ["a"]
+SELECT r, r = 0.1, r = '0.1', r = 0.1::real, r = $1, r IN (0.1, 0.2), r * 2, r + r, r::float8, r::numeric, r::text, abs(r), -r, coalesce(r, 0), to_json(r) FROM f WHERE id = 1 -- ["0.1"]
+SELECT sum(r), avg(r), max(r) FROM f WHERE id = 1
+SELECT r::int FROM f WHERE id = 2
+SELECT j, j->>'id', j->'a', j::json->>'id' FROM (SELECT '{"id":12345678901234567890,"a":[1.50,1e2,"1.0"]}'::jsonb j) s
+SELECT $1 BETWEEN 1 AND 2.5 -- ["2"]

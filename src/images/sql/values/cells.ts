@@ -3,7 +3,7 @@ import type { Cell, Type } from '../data.ts';
 import { NotSimulated, SqlError } from '../errors.ts';
 import { isMysql, type Session } from '../session.ts';
 import { DECIMAL, decimal, round } from './decimals.ts';
-import { normalJson } from './json.ts';
+import { normalJson, parseJson } from './json.ts';
 import {
   DAY,
   dateText,
@@ -13,6 +13,7 @@ import {
   readInterval,
   readMoment,
   readTime,
+  SECOND,
   timeText,
 } from './times.ts';
 import { isMoment } from './types.ts';
@@ -23,6 +24,8 @@ export type Value = NonNullable<Cell>;
 export interface Target {
   readonly type: Type;
   readonly name?: string;
+  /** MySQL's `IGNORE` cuts text that is too long, and takes the nearest integer that fits. */
+  readonly isAdjusted?: boolean;
 }
 
 const place = ({ name }: Target): string => `for column '${name}' at row 1`;
@@ -37,15 +40,21 @@ function invalid(target: Target, text: string, code: string, mysql: string): Sql
 
 /** Makes a value fit its type's range, length and scale. */
 export function fitted(value: Value, target: Target): Value {
-  const { kind, title, bits = 64, isUnsigned, length, scale } = target.type;
+  const { kind, title, bits = 64, isUnsigned, length, scale, isSingle, lastSecond } = target.type;
   if (kind === 'int') {
     const limit = 2 ** (isUnsigned ? bits : bits - 1);
+    if (target.isAdjusted)
+      return fitted(Math.max(isUnsigned ? 0 : -limit, Math.min(Number(value), limit - 1)), { type: target.type });
     if (Number(value) >= limit || Number(value) < (isUnsigned ? 0 : -limit))
       throw new SqlError('22003', `${title} out of range`, inMysql(target, OUT_OF_RANGE));
     if (!Number.isSafeInteger(value)) throw new NotSimulated('an integer beyond 2^53');
     return Number(value) + 0;
   }
-  if (kind === 'float' && !Number.isFinite(value)) throw new NotSimulated('a number that is not finite');
+  if (kind === 'float') {
+    const float = isSingle ? Math.fround(Number(value)) : value;
+    if (!Number.isFinite(float)) throw new NotSimulated('a number that is not finite');
+    return float;
+  }
   if (kind === 'numeric' && length !== undefined) {
     const rounded = round(String(value), scale!);
     if (Math.abs(Number(rounded)) < 10 ** (length - scale!)) return rounded;
@@ -53,7 +62,7 @@ export function fitted(value: Value, target: Target): Value {
   }
   if (kind === 'text' && length !== undefined) {
     const text = String(value);
-    if (text.length > length && [...text.trimEnd()].length > length)
+    if (!target.isAdjusted && text.length > length && [...text.trimEnd()].length > length)
       throw new SqlError(
         '22001',
         `value too long for type ${title}(${length})`,
@@ -64,6 +73,10 @@ export function fitted(value: Value, target: Target): Value {
     return title === 'character' ? kept.trimEnd() : kept;
   }
   if (kind === 'date') return floorTo(Number(value), DAY);
+  if (lastSecond && target.name && !(Number(value) >= SECOND && Number(value) < (lastSecond + 1) * SECOND)) {
+    const text = `${dateText(Number(value))} ${timeText(Number(value) - floorTo(Number(value), DAY))}`;
+    throw new SqlError('22008', '', inMysql(target, `1292 (22007): Incorrect datetime value: '${text}'`));
+  }
   if (kind.startsWith('time') && scale !== undefined)
     return Math.round(Number(value) / 10 ** (6 - scale)) * 10 ** (6 - scale);
   return value;
@@ -72,7 +85,8 @@ export function fitted(value: Value, target: Target): Value {
 function readNumber(session: Session, given: string, target: Target): Value {
   const { kind, title, bits = 64 } = target.type;
   let text = given.trim();
-  if (isMysql(session) && !target.name) text = String(Number.parseFloat(text) || 0);
+  if (isMysql(session) && !target.name)
+    text = String((kind === 'int' ? Number.parseInt(text, 10) : Number.parseFloat(text)) || 0);
   if (!(kind === 'int' && !isMysql(session) ? /^[+-]?\d+$/ : DECIMAL).test(text)) {
     if (kind !== 'int' && !isMysql(session) && /^[+-]?(nan|inf(inity)?)$/i.test(text))
       throw new NotSimulated(`the number ${text}`);
@@ -106,9 +120,8 @@ function readDateOrTime(session: Session, text: string, target: Target): number 
 }
 
 function readJson(session: Session, text: string, target: Target): string {
-  let value: unknown;
   try {
-    value = JSON.parse(text);
+    JSON.parse(text);
   } catch {
     throw invalid(
       target,
@@ -117,7 +130,10 @@ function readJson(session: Session, text: string, target: Target): string {
       session.isMariaDb ? '4025 (23000): CONSTRAINT failed' : '3140 (22032): Invalid JSON text',
     );
   }
-  return target.type.kind === 'json' ? text : normalJson(value);
+  if (target.type.kind === 'json') return text;
+  // MySQL keeps only integers exactly.
+  const isExact = (digits: string): boolean => !session.hasLooseRules && (!isMysql(session) || /^-?\d+$/.test(digits));
+  return normalJson(parseJson(text, (digits) => (isExact(digits) ? decimal(digits) : String(Number(digits)))));
 }
 
 function readArray(session: Session, text: string, element: Type): string {
@@ -165,12 +181,20 @@ export const readCell = (session: Session, text: string, target: Target): Value 
 
 export const elementsOf = (array: Value): Cell[] => JSON.parse(String(array)) as Cell[];
 
+/** MySQL shows six digits of a short float, and PostgreSQL as few as tell it from its neighbours. */
+function shortened(session: Session, value: number): number {
+  const forms = [6, 7, 8, 9].map((digits) => Number(value.toPrecision(digits)));
+  return forms.find((form) => isMysql(session) || Math.fround(form) === Math.fround(value))!;
+}
+
 export function textOf(session: Session, value: Value, type: Type): string {
   const scale = isMysql(session) ? (type.scale ?? 0) : undefined;
   const micros = Number(value);
   switch (type.kind) {
     case 'bool':
       return isMysql(session) ? String(value) : value ? 't' : 'f';
+    case 'float':
+      return String(type.isSingle ? shortened(session, Number(value)) : value);
     case 'date':
       return dateText(micros);
     case 'time':
@@ -197,13 +221,14 @@ export function jsonValueOf(session: Session, cell: Cell, type: Type): unknown {
   if (cell === null) return null;
   if (type.element) return elementsOf(cell).map((item) => jsonValueOf(session, item, type.element!));
   if (type.kind === 'bool') return cell !== 0;
-  if (/^(json|int$|numeric|float)/.test(type.kind)) return JSON.parse(String(cell));
+  if (/^(json|int$|numeric|float)/.test(type.kind)) return JSON.parse(textOf(session, cell, type));
   const text = textOf(session, cell, type);
   return isMoment(type) && !isMysql(session) ? text.replace(' ', 'T').replace(/\+00$/, '+00:00') : text;
 }
 
 /** Returns a value as a client gets it. */
 export function shown(session: Session, cell: Cell, type: Type): Cell {
+  if (cell !== null && type.isSingle) return shortened(session, Number(cell));
   if (cell === null || type.kind === 'int' || type.kind === 'float' || (type.kind === 'bool' && isMysql(session)))
     return cell;
   return textOf(session, cell, type).padEnd(type.title === 'character' ? (type.length ?? 0) : 0);

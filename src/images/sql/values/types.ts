@@ -13,6 +13,7 @@ export const UNKNOWN = plain('unknown');
 export const BOOL = plain('bool', 'boolean');
 export const INT = integer('integer', 32);
 export const BIGINT = integer('bigint', 64);
+export const UNSIGNED_BIGINT: Type = { ...BIGINT, isUnsigned: true };
 export const NUMERIC = plain('numeric');
 export const FLOAT = plain('float', 'double precision');
 export const TEXT = plain('text');
@@ -34,7 +35,7 @@ export const isMoment = ({ kind }: Type): boolean => kind === 'date' || kind ===
 export const isJson = ({ kind }: Type): boolean => kind === 'json' || kind === 'jsonb';
 
 const SMALLINT = integer('smallint', 16);
-const VARCHAR = plain('text', 'character varying');
+export const VARCHAR = plain('text', 'character varying');
 const CHAR = plain('text', 'character');
 
 /** Each key lists names. The parser has already replaced PostgreSQL's standard names, such as `integer`. */
@@ -104,9 +105,19 @@ export function typeOf(session: Session, given: TypeName): Type {
     const { mysql } = mysqlSyntaxError(namesOf(given.names).join('.'), session.isMariaDb);
     throw new SqlError('42704', `type "${name}" does not exist`, mysql, { missing: name });
   }
-  const type = modified(session, base, given);
+  const type = modified(session, session.hasLooseRules ? base : narrowed(session, name, base), given);
   if ((given.arrayBounds?.length ?? 0) > Number(!isMysql(session))) throw new NotSimulated('this array');
   return given.arrayBounds ? arrayOf(type) : type;
+}
+
+/** Adds the limits of a type that otherwise behaves like a wider one. */
+function narrowed(session: Session, name: string, type: Type): Type {
+  if (name === (isMysql(session) ? 'float' : 'float4')) return { ...type, isSingle: true };
+  if (name === 'unsigned' && isMysql(session)) return UNSIGNED_BIGINT;
+  if (name !== 'timestamp' || !isMysql(session)) return type;
+  // MariaDB 11.5 has made it unsigned.
+  const [major = 0, minor = 99] = session.settings.version!.split('.').map((part) => Number.parseInt(part, 10));
+  return { ...type, lastSecond: 2 ** (session.isMariaDb && major * 100 + minor >= 1105 ? 32 : 31) - 1 };
 }
 
 /** Applies what follows a type's name in parentheses. */
@@ -118,6 +129,7 @@ function modified(session: Session, type: Type, given: TypeName): Type {
   if (type.kind === 'numeric') return { ...type, length: first, scale: second };
   if (type.kind.startsWith('time')) return { ...type, scale: Math.min(first, 6) };
   if (type === VARCHAR || type === CHAR) return { ...type, length: first };
+  if (type.isSingle && isMysql(session) && second === 0 && first > 24) return FLOAT;
   if (isMysql(session) && second === 0) return type.kind === 'int' ? { ...type, width: first } : type;
   if (isMysql(session) || type === INTERVAL) throw new NotSimulated(`this form of the type ${type.title}`);
   throw new SqlError('42601', `type modifier is not allowed for type "${type.title}"`);

@@ -22,6 +22,8 @@ export const CAPABILITIES = {
   multiStatements: 0x1_0000,
   multiResults: 0x2_0000,
   pluginAuth: 0x8_0000,
+  /** Only with this do clients expect the length before a statement's summary. No change of state is reported. */
+  sessionTrack: 0x80_0000,
 } as const;
 
 export function greeting(

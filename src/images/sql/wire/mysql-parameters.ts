@@ -48,9 +48,15 @@ export function bound(statement: Prepared, body: Reader): string | null {
         .slice(-40),
     );
   return (
-    first + parts.map((part, i) => (isLimit(i) ? literals[i]!.replace(/^'(\d+)'$/, '$1') : literals[i]) + part).join('')
+    first +
+    parts
+      .map((part, i) => (isLimit(i) ? literals[i]!.replace(/^'(\d+)'$|^(\d+)e0$/, '$1$2') : literals[i]) + part)
+      .join('')
   );
 }
+
+/** Without an exponent, it would be a decimal or an integer. */
+const floatLiteral = (value: number): string => String(value).replace(/^[-\d.]+$/, '$&e0');
 
 function literalOf(given: number, body: Reader): string {
   const type = given & 0xff;
@@ -64,9 +70,9 @@ function literalOf(given: number, body: Reader): string {
     case TYPES.null:
       return 'NULL';
     case TYPES.float:
-      return String(view(4).getFloat32(0, true));
+      return floatLiteral(view(4).getFloat32(0, true));
     case TYPES.double:
-      return String(view(8).getFloat64(0, true));
+      return floatLiteral(view(8).getFloat64(0, true));
     case TYPES.date:
     case TYPES.dateTime:
     case TYPES.timestamp:

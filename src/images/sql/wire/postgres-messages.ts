@@ -1,6 +1,6 @@
 /** The messages that PostgreSQL sends. Source: its manual, "Message Formats". */
 import { type Bytes, bytesOf } from '../../../lib/bytes.ts';
-import type { SqlField } from '../../../lib/clients/psql.ts';
+import type { SqlField, SqlNotice } from '../../../lib/clients/psql.ts';
 import type { Connection, Notification } from '../data.ts';
 import { TYPE_IDS, typeIdOf } from '../values/type-ids.ts';
 import type { Failure, Success } from './backend.ts';
@@ -31,7 +31,8 @@ export function errorResponse(failure: Failure): Bytes {
   return report('E', { S: severity, V: severity, C: code, M: failure.message, D: detail, P: position, ...place });
 }
 
-export const noticeResponse = (text: string): Bytes => report('N', { S: 'NOTICE', V: 'NOTICE', C: '00000', M: text });
+export const noticeResponse = ({ severity, code, message: text }: SqlNotice): Bytes =>
+  report('N', { S: severity, V: severity, C: code, M: text });
 
 export const notificationResponse = ({ sender, channel, payload }: Notification): Bytes =>
   message('A', int32(sender) + terminated(channel) + terminated(payload));

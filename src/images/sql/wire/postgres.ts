@@ -75,7 +75,8 @@ export const postgres: Protocol<State> = {
 
   answer(wire, backend, answer) {
     const { running } = wire;
-    for (const note of answer.notes ?? []) wire.output += noticeResponse(note);
+    for (const note of answer.notes ?? [])
+      wire.output += noticeResponse({ severity: 'NOTICE', code: '00000', message: note });
     if (!running) return answerQuery(wire, backend, answer);
     wire.running = undefined;
     if (answer.ok) running.result = answer;
@@ -96,7 +97,8 @@ function answerQuery(wire: State, backend: Backend, answer: SqlAnswer): void {
 }
 
 function sendRows(wire: State, result: Success): void {
-  wire.output += result.rows.map(dataRow).join('') + commandComplete(result);
+  const { notices = [], rows } = result;
+  wire.output += notices.map(noticeResponse).join('') + rows.map(dataRow).join('') + commandComplete(result);
   wire.summary = result.tag;
 }
 

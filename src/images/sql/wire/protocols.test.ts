@@ -106,6 +106,7 @@ describe('PostgreSQL', () => {
     const ended = once(await open(), 'error');
     process.signal('INT');
     expect((await ended)[0].code).toBe('57P01');
+    expect(process.err.join('')).toContain('received fast shutdown request');
   });
 
   it('reports what it lacks as our gap, and goes on', async () => {
@@ -233,5 +234,40 @@ describe.for([
       expect(() =>
         answerTo([[...bytes].with(rng.int(bytes.length), String.fromCharCode(rng.int(256))).join('')]),
       ).not.toThrow();
+  });
+});
+
+describe('what a client is told besides rows', () => {
+  it.for([
+    ['COMMIT', 'WARNING 25P01 there is no transaction in progress'],
+    ['ROLLBACK', 'WARNING 25P01 there is no transaction in progress'],
+    ['BEGIN; BEGIN; COMMIT', 'WARNING 25001 there is already a transaction in progress'],
+    ['DROP TABLE IF EXISTS t', 'NOTICE 00000 table "t" does not exist, skipping'],
+    [
+      'CREATE TABLE t (n int); CREATE TABLE IF NOT EXISTS t (n int)',
+      'NOTICE 42P07 relation "t" already exists, skipping',
+    ],
+  ])('has a notice for %s', async ([sql, notice]) => {
+    const client = await serverOf('postgres:17').open();
+    const notices = [];
+    await client
+      .on('notice', ({ severity, code, message }) => notices.push(`${severity} ${code} ${message}`))
+      .query(sql);
+    expect(notices).toEqual([notice]);
+  });
+
+  it("has MySQL's summary of an UPDATE, and a parameter's type", async () => {
+    const client = await serverOf('mariadb:11').open();
+    await client.query('CREATE TABLE t (n int)');
+    await client.execute('INSERT INTO t VALUES (?)', [1]);
+    expect((await client.query('UPDATE t SET n = 2'))[0].info).toBe('Rows matched: 1  Changed: 1  Warnings: 0');
+    const [rows] = await client.execute('SELECT ? a, n / ? b FROM t WHERE n = ? LIMIT ?', [1.5, 4, 2, 1]);
+    expect(rows).toEqual([{ a: 1.5, b: 0.5 }]);
+  });
+
+  it('has a gap for INSERT IGNORE of a value that MySQL would replace', async () => {
+    const client = await serverOf('mariadb:11').open();
+    await client.query('CREATE TABLE t (n int NOT NULL)');
+    expect((await failure(client.query('INSERT IGNORE INTO t VALUES (NULL)'))).message).toMatch(GAP);
   });
 });
