@@ -31,7 +31,7 @@ test('the list shows ticked text as it leaves, and its buttons stay in sight at 
   await page.getByRole('checkbox', { name: 'The variable KEY' }).check();
   await expect(files).toContainText(`key ${PASSWORD};`);
   expect(await seriousFindings(swarm, 'dialog')).toEqual([]);
-  await swarm.useTheme('dark');
+  await swarm.setTheme('dark');
   for (const size of [
     { width: 683, height: 325 },
     { width: 390, height: 844 },

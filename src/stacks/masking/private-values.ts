@@ -215,7 +215,7 @@ export class PrivateValues {
     if (this.#options.isReal)
       return kind === 'value' && (this.#isName(value) || (key !== undefined && this.#options.isShown?.(key) === true));
     if (EXAMPLES.has(value) || this.#madeUp.has(value) || this.#isPublished(value)) return true;
-    return isMadeUp(value, (word) => this.#isName(word));
+    return (key !== undefined && this.#isPublished(`${key}=${value}`)) || isMadeUp(value, (word) => this.#isName(word));
   }
 
   #isPublished(value: string): boolean {

@@ -37,7 +37,12 @@ function verdictOn({ draft, replay, lesson }: Kept): string {
 }
 
 test.each(Object.entries(LECTURES))('the lecture %s', async (_name, lecture) => {
-  const { draft, replay, source, lecture: kept } = await (await give(lecture)).keep();
+  const teacher = await give(lecture);
+  // The teacher also ticks the image that they have misspelled on purpose.
+  const ticks = (await teacher.texts()).flatMap(({ id, kind, beginsTicked }) =>
+    beginsTicked || kind === 'image' ? id : [],
+  );
+  const { draft, replay, source, lecture: kept } = await teacher.keep(undefined, ticks);
   expect(replay).toMatchObject({ difference: null, unsteady: [] });
   // This also holds for a lecture that ends without a manager.
   expect(Object.values(kept.end).filter((state) => state.startsWith('running ')).length).toBeGreaterThan(3);

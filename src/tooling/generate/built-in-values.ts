@@ -40,11 +40,14 @@ export async function generate(): Promise<GeneratedFile[]> {
   const words = new Set([...lessons.flatMap(commandsOf), PROTOCOL_WORDS].flatMap(wordsOf));
   const add = (work: ConstructorParameters<typeof OwnTexts>[0], beside?: unknown): void => {
     const { found, places } = new OwnTexts(work, { beside, builtIn: { values: new Set(), words: new Set() } }).values;
-    for (const [text, { kind }] of places)
+    for (const [text, { kind, key }] of places) {
+      const value = text.trim();
+      // A loop's counter would let every small number out, so it counts only with its key.
+      const isCounter = /^\d+$/.test(value) && !words.has(value);
       if (kind === 'mention') for (const word of wordsOf(text).filter(isSteady)) words.add(word);
-      // A loop's counter would let every small number out.
-      else if (found.has(text.trim()) && kind !== 'refusal' && (!/^\d+$/.test(text) || words.has(text)))
-        values.add(text.trim());
+      else if (found.has(value) && kind !== 'refusal' && (!isCounter || key))
+        values.add(isCounter ? `${key}=${value}` : value);
+    }
   };
   for (const start of scenarios) add({ start, inputs: [] }, readyQuestions);
   for (const lesson of lessons) add(await playedLesson(lesson));
