@@ -72,10 +72,13 @@ test('wrong answers name what the right one names, and have a figure if it has o
   await teacher.type('docker service update -d --image nginx:1.27 web', 60);
   await teacher.type('docker-machine kill node3', 40);
   await teacher.type('docker service craete', 2);
-  const kept = await teacher.keep((draft) => ({
-    ...draft,
-    chapters: draft.chapters.map((chapter) => ({ ...chapter, form: 'prediction', isTicked: true })),
-  }));
+  const kept = await teacher.keep(
+    (draft) => ({
+      ...draft,
+      chapters: draft.chapters.map((chapter) => ({ ...chapter, form: 'prediction', isTicked: true })),
+    }),
+    true,
+  );
   const duration = expect.stringMatching(/^web was updated in [\d.]+\ss\.$/);
   expect(wrongAnswersIn(kept)).toEqual([
     ['web was created, and waits to be started.'],
