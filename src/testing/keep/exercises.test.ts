@@ -102,7 +102,7 @@ test('a chapter whose outcome no goal can check is no exercise', async () => {
       chapters: [created!, killed!, { ...scaled!, moves, times: [...scaled!.times, cut!.times[0]!] }],
     };
   };
-  const lecture = (await teacher.call({ call: 'read-lecture', run: '' })).lecture!;
+  const lecture = (await teacher.call({ call: 'read-lecture', run: '', privateValues: true })).lecture!;
   const plan = planOf(lecture, join(draftOf(lecture, '')));
   const { chapters } = (await teacher.call({ call: 'replay-lecture', run: '', plan })).replay!;
   expect(chapters.map(({ tried }) => tried?.fault)).toEqual([

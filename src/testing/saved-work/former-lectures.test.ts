@@ -49,7 +49,7 @@ test('a lecture that cannot end as it did says so', async () => {
 test('a draft keeps its edits', async () => {
   const call = connect();
   await call({ call: 'open', moment: { file: sample('quorum.session.json') } });
-  const { lecture } = await call({ call: 'read-lecture', run: '' });
+  const { lecture } = await call({ call: 'read-lecture', run: '', privateValues: true });
   const { keepDraft, chapters } = JSON.parse(sample('quorum.draft.json'));
   expect(editedDraft(lecture, '', keepDraft.edits)).toMatchObject({ title: 'Week 8', chapters });
 });

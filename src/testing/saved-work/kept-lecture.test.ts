@@ -12,7 +12,7 @@ const sample = (name: string): string => readFileSync(new URL(`../testdata/saved
 test('a session keeps its typed lines, files, view, undone action and question', async () => {
   const call = connect();
   expect((await call({ call: 'open', moment: { file: sample('notes.session.json') } })).failure).toBeNull();
-  const { chapters } = (await call({ call: 'read-lecture', run: '' })).lecture!;
+  const { chapters } = (await call({ call: 'read-lecture', run: '', privateValues: true })).lecture!;
   expect(chapters.map(({ topic }) => topic)).toEqual(['other', 'undone', 'failure', 'what-if']);
   expect(chapters[0]!.moves.slice(0, 2)).toEqual([
     expect.stringContaining('replicas: 2'),

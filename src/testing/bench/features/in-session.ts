@@ -22,7 +22,7 @@ export async function* inSession(): AsyncGenerator<[string, number]> {
       Open: () => pageSession().call({ call: 'open', moment: { link } }),
       'What if': () => call({ call: 'what-if', question: { changes: CHANGES } }),
       async 'Keep as a lesson'() {
-        const lecture = (await call({ call: 'read-lecture', run: '' })).lecture!;
+        const lecture = (await call({ call: 'read-lecture', run: '', privateValues: true })).lecture!;
         const draft = draftOf(lecture, 'A lecture');
         const chapters = draft.chapters.slice(0, MAX_STEPS);
         await call({ call: 'replay-lecture', run: '', plan: planOf(lecture, { ...draft, chapters }) });
