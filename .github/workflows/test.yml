@@ -14,7 +14,7 @@ jobs:
     container:
       image: node:26-trixie
       options: --init --shm-size=2g
-    timeout-minutes: 45
+    timeout-minutes: 120
     steps:
       # One test updates from the build of an earlier release.
       - uses: actions/checkout@v7
