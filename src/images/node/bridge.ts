@@ -84,7 +84,7 @@ export interface FileStatus {
 export type Message = Pick<CallRequest, 'protocol' | 'method' | 'path' | 'host' | 'headers' | 'body' | 'keepAlive'> & {
   /** Opens a stream, which is a held connection for bytes. */
   connectOnly?: true;
-  /** What a socket reads of it. */
+  /** The bytes that a socket reads. */
   bytes?: Bytes;
 };
 

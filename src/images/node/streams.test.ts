@@ -1,5 +1,5 @@
 // @module-tag slow
-// What sockets do in a swarm. `src/testing/conformance/node` compares their interface with real Node.js.
+// Tests sockets in a swarm. `src/testing/conformance/node` compares their interface with real Node.js.
 import { describe, expect, it } from 'vitest';
 import { createSwarm } from '../../node/library/index.ts';
 

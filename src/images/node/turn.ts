@@ -171,7 +171,7 @@ export class Turn {
     };
   }
 
-  /** What one event writes to a socket travels together. */
+  /** The bytes that one event writes to a socket travel together. */
   private writeBytes(effect: Writing): void {
     this.machine.charge(INSTRUCTIONS.effect);
     const key = effect[0] + effect[1];

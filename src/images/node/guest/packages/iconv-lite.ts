@@ -1,4 +1,4 @@
-/** What Express and `mysql2` need of `iconv-lite`, for the charsets that `Buffer` knows. */
+/** Provides the part of `iconv-lite` that Express and `mysql2` need, for the charsets that `Buffer` knows. */
 
 import { StringDecoder } from 'node:string_decoder';
 import { gap } from '../gaps.ts';

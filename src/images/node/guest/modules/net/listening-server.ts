@@ -1,4 +1,4 @@
-/** What the servers of `net` and `http` have in common: a port, and the connections that keep them alive. */
+/** The servers of `net` and `http` share this base: a port, and the connections that keep them alive. */
 
 import { EventEmitter } from 'node:events';
 import { isIP } from 'node:net';
@@ -23,7 +23,7 @@ const LOOPBACK = /^(127\.|::1$)/;
 /** By port. */
 const servers = new Map<number, ListeningServer<unknown>>();
 
-/** What takes the further requests of a connection, even after its server has stopped listening. */
+/** The handler takes the further requests of a connection, even after its server has stopped listening. */
 export const receivers = new Map<number, (request: Request) => void>();
 /** These hear of each client that has left. */
 export const hangUpListeners: ((connection: number) => void)[] = [];

@@ -89,9 +89,9 @@ export default class Socket extends Duplex {
   #local: CallEnd | undefined;
   #hasRef = true;
   #hasPeerEnded = false;
-  /** What has been written while it is corked. Simplified: the next tick sends it. */
+  /** The data that has been written while it is corked. Simplified: the next tick sends it. */
   #unsent = '';
-  /** What has been written since the peer was last known to take bytes. */
+  /** Counts the data written since the peer was last known to take bytes. */
   #inFlight = 0;
   /** Ends the write that has filled the buffer. */
   #blocked: Callback | undefined;
