@@ -5,6 +5,21 @@ import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 
 const WEB_SERVER = /(^|\/)(nginx|httpd|caddy)[^/]*$/;
 
+/**
+ * Returns true for the registry that Swarmscope supplies: that of `my-app`, of an import, or of Build and deploy. It is
+ * no part of the user's application. A registry in a stack, or one that a tutorial creates, is the user's.
+ */
+export const isSuppliedRegistry = ({
+  name,
+  stack,
+  image,
+  mounts = [],
+}: Pick<ServiceView, 'name' | 'image' | 'mounts'> & { stack?: string | null }): boolean =>
+  name === 'registry' &&
+  !stack &&
+  isRegistryImage(image) &&
+  mounts.some(({ source, target }) => source === 'images' && target === '/var/lib/registry');
+
 export const webPortsOf = ({ image, ports }: ServiceView): ServiceView['ports'] =>
   isRegistryImage(image)
     ? []
