@@ -39,6 +39,8 @@ export interface WorkspaceState extends WorkspacePlace {
   files: Readonly<Record<string, string>>;
   /** The file in front. It need not exist yet. */
   file: string | null;
+  /** The column shows the Browser in place of the file. */
+  showsBrowser: boolean;
   /** The unsaved texts of all folders and hosts. */
   drafts: readonly Draft[];
   /** The marks in this folder, by who has set them. */
@@ -57,6 +59,7 @@ const CLOSED: Omit<WorkspaceState, 'hasColumn'> = {
   folder: '',
   files: {},
   file: null,
+  showsBrowser: false,
   drafts: [],
   marks: {},
   request: null,
@@ -92,17 +95,17 @@ export const unsavedFiles = ({ drafts, host, folder }: WorkspaceState): string[]
 
 // --- opening --------------------------------------------------------------------------------------------------------------
 
-/** Returns true if the workspace is in sight, in its column or as the dock's tab. */
+/** Returns true if the workspace's editor is in sight, in its column or as the dock's tab. */
 export function useIsWorkspaceShown(): boolean {
   const isInFront = useDock(({ tab, isFolded, isYielding }) => tab === 'editor' && !isFolded && !isYielding);
-  return useWorkspace(({ isOpen, hasColumn }) => isOpen && (hasColumn || isInFront));
+  return useWorkspace(({ isOpen, hasColumn, showsBrowser }) => isOpen && (hasColumn ? !showsBrowser : isInFront));
 }
 
 /** Says that the layout shows the workspace as a column. Returns a function that takes it back. */
 export function provideColumn(): () => void {
   set({ hasColumn: true });
   if (useDock.getState().tab === 'editor') closeTab();
-  return () => set({ hasColumn: false });
+  return () => set({ hasColumn: false, showsBrowser: false });
 }
 
 export interface OpenRequest {
@@ -167,19 +170,30 @@ function showPlace(
 ): void {
   moves++;
   stamp = undefined;
-  set({ ...place, isOpen: true, files, file, request, status: '', ...(!isAt(place) && { marks: {} }) });
+  set({
+    ...place,
+    isOpen: true,
+    files,
+    file,
+    request,
+    status: '',
+    showsBrowser: false,
+    ...(!isAt(place) && { marks: {} }),
+  });
   if (!get().hasColumn) showTab('editor');
 }
 
 /** Unsaved texts stay. */
 export function closeWorkspace(): void {
   moves++;
-  set({ isOpen: false, request: null });
+  set({ isOpen: false, showsBrowser: false, request: null });
   if (useDock.getState().tab === 'editor') closeTab();
 }
 
 export const chooseFile = (file: string, request: WorkspaceState['request'] = null): void =>
-  set({ file, request, status: '' });
+  set({ file, request, status: '', showsBrowser: false });
+
+export const setBrowserInColumn = (showsBrowser: boolean): void => set({ showsBrowser });
 
 /** Returns the waiting request, once. */
 export function takeRequest(): WorkspaceState['request'] {

@@ -11,9 +11,17 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { setSideBySide, showTab, showTerminal, useDock } from '../../state/dock.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { showDocumentOf } from '../../state/open-editors.ts';
+import { showBrowser } from '../../state/requested-page.ts';
 import { changeSettings, useSettings } from '../../state/settings.ts';
 import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
-import { chooseFile, closeWorkspace, openWorkspace, useIsWorkspaceShown, useWorkspace } from '../../state/workspace.ts';
+import {
+  chooseFile,
+  closeWorkspace,
+  openWorkspace,
+  setBrowserInColumn,
+  useIsWorkspaceShown,
+  useWorkspace,
+} from '../../state/workspace.ts';
 
 interface DockTabsProps {
   host: string;
@@ -71,9 +79,12 @@ export function DockTabs({ host, isCovered }: DockTabsProps): JSX.Element {
 
 /** A second click on an open tab goes back to the terminal. */
 function BrowserTab(): JSX.Element {
-  const isOpen = useDock((state) => state.tab === 'browser' && !state.isFolded && !state.isYielding);
+  const isInDock = useDock((state) => state.tab === 'browser' && !state.isFolded && !state.isYielding);
+  const isInColumn = useWorkspace((state) => state.showsBrowser);
+  const isOpen = isInDock || isInColumn;
+  const leave = (): void => (isInColumn ? setBrowserInColumn(false) : showTab('terminal'));
   return (
-    <Button variant="quiet" size="small" aria-pressed={isOpen} onClick={() => showTab(isOpen ? 'terminal' : 'browser')}>
+    <Button variant="quiet" size="small" aria-pressed={isOpen} onClick={isOpen ? leave : showBrowser}>
       {t`Browser`}
     </Button>
   );

@@ -6,7 +6,7 @@ import { type JSX, type ReactNode, Suspense, useEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { Button, IconButton } from '../../components/button.tsx';
 import { ErrorBoundary } from '../../components/error-boundary.tsx';
-import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
+import { lazyAfter } from '../../components/lazy.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
 import { WIDE } from '../../state/breakpoints.ts';
 import { clusterShown, engineRuns } from '../../state/cluster-shown.ts';
@@ -18,13 +18,12 @@ import { showDocumentOf, useDocumentInFront, useEditors } from '../../state/open
 import { useTerminalHost } from '../../state/terminal-host.ts';
 import { ensureSession, requestTerminalFocus, sendInput } from '../../state/terminal-sessions.ts';
 import { useIsWorkspaceShown } from '../../state/workspace.ts';
+import { BrowserWindow } from './browser/lazy-window.ts';
 import { DockTabs } from './dock-tabs.tsx';
 import { PinnedCommand, usePinnedCommand } from './pinned-command.tsx';
 import { SuggestedCommands } from './suggested-commands.tsx';
 import { WaitNotice } from './wait-notice.tsx';
 
-export const importBrowserWindow = () => import('./browser/browser-window.tsx');
-const BrowserWindow = lazyWithRetry(importBrowserWindow);
 const PreviewOfLine = lazyAfter(engineRuns, async () => ({
   default: (await import('./preview-of-line.tsx')).PreviewOfLine,
 }));

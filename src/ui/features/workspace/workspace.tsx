@@ -1,15 +1,16 @@
 /** The workspace: a folder's files as tabs, the editor for the one in front, and a footer. */
 import { t } from '@lingui/core/macro';
-import { Minimize2 } from 'lucide-react';
+import { Globe, Minimize2 } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useState } from 'react';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { showTab } from '../../state/dock.ts';
 import { useDocumentInFront } from '../../state/open-editors.ts';
+import { showBrowserInColumn } from '../../state/requested-page.ts';
 import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
 import { throttled } from '../../state/throttle.ts';
 import { onTerminalOutput } from '../../state/worker-client.ts';
-import { closeWorkspace, pathIn, refreshFiles, useWorkspace } from '../../state/workspace.ts';
+import { closeWorkspace, pathIn, refreshFiles, setBrowserInColumn, useWorkspace } from '../../state/workspace.ts';
 import { EditorPane } from './editor-pane.tsx';
 import { FileTabs } from './file-tabs.tsx';
 import { Footer } from './footer.tsx';
@@ -22,15 +23,18 @@ interface WorkspaceProps {
   panel?: ReactNode;
   /** The footer's buttons. `nano` and `vi` show their keys in that place. */
   actions?: ReactNode;
+  /** The Browser, which a column has as a further tab. */
+  browser?: ReactNode;
 }
 
 const AS_TAB = 'fixed inset-0 z-40 desktop:not-low:absolute desktop:not-low:z-10';
 
-export function Workspace({ isTab, panel, actions }: WorkspaceProps): JSX.Element {
+export function Workspace({ isTab, panel, actions, browser }: WorkspaceProps): JSX.Element {
   const host = useWorkspace((state) => state.host);
   const folder = useWorkspace((state) => state.folder);
   const file = useWorkspace((state) => state.file);
   const isListed = useWorkspace(({ files }) => file !== null && Object.hasOwn(files, file));
+  const showsBrowser = useWorkspace((state) => state.showsBrowser);
   const opened = useDocumentInFront();
   const hasRead = useFreshFiles();
   const title = opened?.name || t`Untitled`;
@@ -39,6 +43,7 @@ export function Workspace({ isTab, panel, actions }: WorkspaceProps): JSX.Elemen
     closeWorkspace();
     requestTerminalFocus();
   };
+  const toggleBrowser = (): void => (showsBrowser ? setBrowserInColumn(false) : showBrowserInColumn());
   return (
     <section
       data-editor
@@ -48,6 +53,11 @@ export function Workspace({ isTab, panel, actions }: WorkspaceProps): JSX.Elemen
       className={`group/workspace flex flex-col bg-card ${isTab ? AS_TAB : 'min-h-0 flex-1'}`}
     >
       <FileTabs>
+        {browser && (
+          <Button variant="quiet" size="small" icon={Globe} aria-pressed={showsBrowser} onClick={toggleBrowser}>
+            {t`Browser`}
+          </Button>
+        )}
         {/* An editor that fills the window covers the tabs, and the lesson that says what to write. */}
         {isTab && (
           <Button
@@ -60,7 +70,8 @@ export function Workspace({ isTab, panel, actions }: WorkspaceProps): JSX.Elemen
         )}
         {!opened && <CloseButton aria-label={t`Close the editor`} onClick={close} />}
       </FileTabs>
-      {file !== null && (hasRead || isListed || opened) ? (
+      {browser}
+      {showsBrowser ? null : file !== null && (hasRead || isListed || opened) ? (
         <EditorPane
           key={opened?.id ?? `${host}:${pathIn(folder, file)}`}
           file={file}

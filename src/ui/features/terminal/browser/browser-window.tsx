@@ -22,18 +22,21 @@ import { LoadGenerator } from './load-generator.tsx';
 import { PageView } from './page-view.tsx';
 import { type PublishedUrl, publishedUrls, suggestedUrl } from './published.ts';
 
-export default function BrowserWindow() {
+export default function BrowserWindow({ isInColumn = false }: { isInColumn?: boolean }): JSX.Element {
+  if (isInColumn)
+    return (
+      <div className="absolute inset-0 flex flex-col">
+        <BrowserPane className="" />
+        <details data-control="send" className="max-h-1/2 flex-none overflow-y-auto border-t border-line px-5 py-1">
+          <summary className="text-small text-t2">{t`Load generator`}</summary>
+          <LoadGenerator hasHeading={false} />
+        </details>
+      </div>
+    );
   return (
     <div className="@container absolute inset-0 bg-stage">
       <div className="flex h-full @max-[720px]:flex-col @max-[720px]:overflow-y-auto">
-        <section
-          aria-label={t`Browser`}
-          className="flex min-h-0 min-w-0 flex-1 flex-col @max-[720px]:min-h-64 phone:flex-none"
-        >
-          <AddressBar />
-          <Content />
-          <StatusLine />
-        </section>
+        <BrowserPane className="@max-[720px]:min-h-64 phone:flex-none" />
         <div
           data-control="send"
           className="flex w-88 flex-none flex-col border-l border-line px-4 py-2 @max-[720px]:w-auto @max-[720px]:border-t @max-[720px]:border-l-0 @max-[720px]:px-[14px] desktop:@max-[720px]:max-h-1/2"
@@ -42,6 +45,16 @@ export default function BrowserWindow() {
         </div>
       </div>
     </div>
+  );
+}
+
+function BrowserPane({ className }: { className: string }): JSX.Element {
+  return (
+    <section aria-label={t`Browser`} className={`flex min-h-0 min-w-0 flex-1 flex-col ${className}`}>
+      <AddressBar />
+      <Content />
+      <StatusLine />
+    </section>
   );
 }
 

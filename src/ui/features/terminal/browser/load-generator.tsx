@@ -26,11 +26,11 @@ const MAX_ROWS = 60;
 /** The counts refresh at this interval, so that they can be read. */
 const REFRESH_MS = 200;
 
-export function LoadGenerator() {
+export function LoadGenerator({ hasHeading = true }: { hasHeading?: boolean }) {
   const shown = useThrottled(useCluster.subscribe, shownLoad, REFRESH_MS);
   return (
     <section aria-label={t`Load generator`} className="flex min-h-0 flex-col gap-1.5 text-small">
-      <h2 className="flex-none font-semibold">{t`Load generator`}</h2>
+      {hasHeading && <h2 className="flex-none font-semibold">{t`Load generator`}</h2>}
       <Controls running={shown?.running ? shown : null} />
       {shown && <Counts load={shown} />}
     </section>
