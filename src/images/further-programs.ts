@@ -39,6 +39,7 @@ import { standIn } from './servers/stand-in.ts';
 import { elasticsearch, httpd, whoami } from './servers/web.ts';
 import { wordpress } from './servers/wordpress.ts';
 import { standInNote } from './stand-in-note.ts';
+import { explainStandIn } from './stand-in-reason.ts';
 
 const catalogue = { ...launches, install: installPackages };
 
@@ -85,5 +86,6 @@ const PROGRAMS: readonly Program[] = [
 addPrograms(PROGRAMS, isExecutable, unreplicatedDataOf, {
   runStep: runBuildStep,
   buildNotes: (context) => (executeNote(context.image) ?? '') + (standInNote(context) ?? ''),
+  explainStandIn,
   knowsFile: (image, path) => new BuildKnowledge(image).knowsFile(path),
 });

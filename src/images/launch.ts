@@ -34,6 +34,7 @@ import {
   recordPackages,
 } from './catalogue/image-tools.ts';
 import { isPlainServer, metadataOfImage, originOf } from './catalogue/metadata.ts';
+import { imitationOf } from './imitation.ts';
 import type { Site } from './own-page/recognise.ts';
 import { programNamed } from './program-registry.ts';
 import { derived, type Step } from './servers/derived-context.ts';
@@ -138,6 +139,7 @@ export function launching(shell: Shell, catalogue: Catalogue, isMain: boolean): 
     const before = { server: launcher.server, started: launcher.started };
     launcher.started++;
     launcher.server = server;
+    context.executes?.(imitationOf(context.image, 'server'));
     try {
       server.state = program.start(serverContext(context, launcher, server), words);
     } catch (error) {

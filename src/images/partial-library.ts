@@ -21,6 +21,7 @@ import { withDefinedBehaviour } from './defined-program.ts';
 import { exampleRequests } from './examples/example-requests.ts';
 import { visitsOf } from './examples/visits.ts';
 import { excusesCheck, noteOnCheck } from './excused-checks.ts';
+import { imitationOf } from './imitation.ts';
 import { addressFacts } from './inference/address-facts.ts';
 import { inferWiring } from './inference/infer-wiring.ts';
 import { isRegistryImage } from './kinds/image-kind.ts';
@@ -78,6 +79,7 @@ export const imageLibrary: ImageLibrary = {
     return programNamed('script');
   },
   memoryNeed: (config, image, main) => memoryNeedOf(config, image, !main || runsServer(main)),
+  imitationOf: (image, { name }) => imitationOf(image, [MAIN_SHELL, 'wait-for-it'].includes(name) ? 'shell' : 'server'),
   runsStandIn,
   followsExpose,
   runsRegistry,

@@ -3,10 +3,14 @@
  * Importing `further-programs.ts` adds them, which has to happen before a container with another image or command exists.
  */
 import type { ImageLibrary } from '../engine/runtime/image-library.ts';
-import type { Program } from '../engine/runtime/program.ts';
+import type { Program, ProgramContext } from '../engine/runtime/program.ts';
+import type { StandInReason } from '../protocol/stand-in-reason.ts';
 import { nginx } from './proxies/nginx/nginx.ts';
 
-type Builder = Pick<ImageLibrary, 'runStep' | 'knowsFile' | 'buildNotes'>;
+interface Builder extends Pick<ImageLibrary, 'runStep' | 'knowsFile' | 'buildNotes'> {
+  /** Says why a stand-in plays a command, also as a clause for its log. */
+  explainStandIn(context: ProgramContext, argv: readonly string[]): { reason: StandInReason; clause: string };
+}
 
 const programs = new Map<string, Program>([[nginx.name, nginx as Program]]);
 let shellHas: ((path: string) => boolean) | null = null;

@@ -4,15 +4,13 @@ import { behaviourOf, definesApplication } from '../docker/behaviour/labels.ts';
 import type { Image } from '../engine/runtime/container.ts';
 import { copiedCommand } from '../engine/runtime/copied-command.ts';
 import type { ProgramContext } from '../engine/runtime/program.ts';
-import type { StandInReason } from '../protocol/stand-in-reason.ts';
 import { isWaitForIt } from './busybox/wait-for-it.ts';
 import { baseName, isOneShot } from './catalogue/image-tools.ts';
-import { PACKAGES } from './node/bridge.ts';
-import { whyStandIn } from './node/plan.ts';
 import { isExecutable, programNamed } from './program-registry.ts';
 import { launches, programFor, startsNodePrompt } from './programs.ts';
 import { exposedByUser } from './servers/own-ports.ts';
 import { OWN_PAGE } from './servers/stand-in.ts';
+import { reasonClause, standInReason } from './stand-in-reason.ts';
 
 type BuiltImage = ProgramContext & { image: Image };
 
@@ -27,26 +25,13 @@ export function standInNote(context: BuiltImage): string | null {
   const argv = definesApplication(behaviourOf(image.labels ?? {})) ? null : unmodelledCommand(context);
   if (argv && startsNodePrompt(image, argv))
     return 'swarmscope: this image has no CMD that names a file. So it starts the prompt of Node.js, which ends at once without input.\n';
-  const reason = argv && whyStandIn(context, argv);
+  const reason = argv && standInReason(context, argv);
   if (!reason || programNamed(OWN_PAGE).accepts!(context, argv)) return null;
   const exposed = exposedByUser(image);
   const ports = exposed
     ? `It listens on ${exposed.join(', ')}, as EXPOSE says.`
     : 'Without EXPOSE, it accepts any target port.';
-  return `swarmscope: a stand-in will play this image, because ${reasonText(reason, argv)}.\nswarmscope: it runs none of your code, and so shows none of its mistakes. ${ports}\n`;
-}
-
-function reasonText(reason: StandInReason, argv: readonly string[]): string {
-  switch (reason.is) {
-    case 'language':
-      return `"${argv.join(' ')}" is not simulated. Only programs for Node.js, shell scripts and simple PHP or Flask pages run here`;
-    case 'package':
-      return `the package ${reason.name} is not simulated. These are: ${PACKAGES.join(', ')}`;
-    case 'command':
-      return `"${reason.command}" is not simulated. Start your program with "node FILE" or "npm start"`;
-    case 'missing-file':
-      return `it lacks ${reason.file}, which a step that is not simulated may have made`;
-  }
+  return `swarmscope: a stand-in will play this image, because ${reasonClause(reason)}.\nswarmscope: it runs none of your code, and so shows none of its mistakes. ${ports}\n`;
 }
 
 /** Returns the command with which the image ends up, unless a model or the shell carries it out. */

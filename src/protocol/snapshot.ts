@@ -9,6 +9,7 @@ import type { CommandsView } from './command-report.ts';
 import type { Decision } from './decision.ts';
 import type { EarlyCall } from './early-call.ts';
 import type { EventId, Micros } from './events.ts';
+import type { Execution } from './execution.ts';
 import type { ExtraAddress } from './faults.ts';
 import type { Finding } from './finding.ts';
 import type { ClosedPort, FilteredPort } from './firewall.ts';
@@ -217,6 +218,8 @@ export interface ContainerView {
   routes?: readonly ProxyRoute[];
   /** If it runs nginx: the addresses that its configuration forwards to. */
   upstreams?: readonly Upstream[];
+  /** Whether its code runs, is imitated or has a stand-in, and why. It stays after an exit. */
+  execution?: Execution;
   /** True while a generic stand-in runs in place of the image's software. */
   standIn?: true;
   /** The ports on which that stand-in listens. */

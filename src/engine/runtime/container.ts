@@ -6,6 +6,7 @@
 import type * as api from '../../docker/engine-api.ts';
 import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
+import type { Execution } from '../../protocol/execution.ts';
 import type { FileNode, FileTree, MountedFile } from './container-files.ts';
 import type { ProcessMessage } from './program.ts';
 import type { Binding } from './sockets.ts';
@@ -178,6 +179,8 @@ export interface Probe {
 export interface Container {
   /** It ended with a long queue for its CPU, or just after one. */
   wasOverloaded?: true;
+  /** How its software was played in its latest run. Only the snapshot reads it. */
+  execution?: Execution;
   id: string;
   config: ContainerConfig;
   imageId: string;
@@ -321,6 +324,8 @@ export interface ImageStep {
   readonly isExact?: true;
   /** True for a `RUN` that has run the user's code, and assumed nothing but the downloads of packages. */
   readonly hasRunCode?: true;
+  /** The sources of a `COPY --from` that only a step which is not simulated can have made. */
+  readonly assumedPaths?: readonly string[];
 }
 
 export interface Volume {

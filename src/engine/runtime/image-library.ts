@@ -7,6 +7,7 @@
 import type { Visit } from '../../docker/behaviour/visits.ts';
 import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import type { Micros } from '../../protocol/events.ts';
+import type { Imitation } from '../../protocol/execution.ts';
 import type { ProxyRoute, Upstream } from '../../protocol/proxy-route.ts';
 import type { HeldData, ServiceView, VolumeContents } from '../../protocol/snapshot.ts';
 import type { ExampleName, StartRequest } from '../../protocol/start.ts';
@@ -91,6 +92,8 @@ export interface ImageLibrary {
   memoryNeed(config: ContainerConfig, image: Image, main?: ProcessState): number;
   /** Returns true if a stand-in plays the container's server. */
   runsStandIn(container: Container): boolean;
+  /** Describes a container's program, unless that reports something else. */
+  imitationOf(image: Image | null, program: Program): Imitation;
   /** Returns true if that stand-in takes its ports from the user's `EXPOSE`. */
   followsExpose(container: Container): boolean;
   runsRegistry(container: Container): boolean;

@@ -7,6 +7,7 @@
 
 import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
+import type { Execution } from '../../protocol/execution.ts';
 import { milliseconds } from '../kernel/time.ts';
 import type { Container, Image, ProcessState } from './container.ts';
 import type { ContainerFiles, FileNode } from './container-files.ts';
@@ -27,6 +28,7 @@ export const EXIT = 'exit';
 export interface ProcessesHost {
   readonly cpu: Cpu;
   programNamed(name: string): Program;
+  imitationOf(image: Image | null, program: Program): Execution;
   find(container: string): Container | undefined;
   image(container: Container): Image | null;
   files(container: Container): ContainerFiles;
@@ -181,6 +183,10 @@ export class ProcessContext implements ProgramContext {
   /** Only the main process, whose `token` is null, counts as the container's server. */
   standsIn(): void {
     if (this.process.token === null) this.runner.host.inference?.serves(this.container, null);
+  }
+
+  executes(execution: Execution): void {
+    if (this.process.token === null) this.container.execution = execution;
   }
 
   missesProgram(): void {

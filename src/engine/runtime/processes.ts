@@ -79,6 +79,7 @@ export class Processes {
     try {
       const chosen = chosenProgram(program, context, argv, (name) => this.host.programNamed(name));
       process.program.name = chosen.name;
+      context.executes?.(this.host.imitationOf(context.image, chosen));
       process.program.state = chosen.start(context, argv);
     } catch (error) {
       if (!(error instanceof MountStalled)) throw error;

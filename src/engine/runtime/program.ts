@@ -7,6 +7,7 @@
 import type { CommandFact } from '../../protocol/command-report.ts';
 import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import type { Micros } from '../../protocol/events.ts';
+import type { Execution } from '../../protocol/execution.ts';
 import type { HostNetworkInfo, InterfaceInfo } from '../../protocol/network-call.ts';
 import type { ProxyRoute, Upstream } from '../../protocol/proxy-route.ts';
 import type { HeldData } from '../../protocol/snapshot.ts';
@@ -79,6 +80,8 @@ export interface ProgramContext {
   readonly swarmStore: StoreReader | null;
   /** The ports and calls that have been inferred for stand-ins. Absent where there is no swarm. */
   readonly wiring?: Wiring;
+  /** Reports how the container's software is played. Only the main process counts, and its last report. */
+  executes?(execution: Execution): void;
   /** Reports that a stand-in plays the container's server, which its spec does not tell if a script starts it. */
   standsIn?(): void;
   /** Reports that the user's own code or page runs where the spec suggests a stand-in. */

@@ -4,6 +4,7 @@
  */
 
 import { strayOptionIn } from '../../docker/stray-option.ts';
+import { deepEqual } from '../../lib/deep-equal.ts';
 import { keep, keepList } from '../../lib/keep-rows.ts';
 import { type ContainerView, type ProbeResult, SHOWN_PROBES, type VolumeView } from '../../protocol/snapshot.ts';
 import { behaviourView } from '../runtime/behaviour-view.ts';
@@ -77,6 +78,7 @@ function containerView(
     ...composeOf(config.labels),
     ...(taskId === null && strayOptionIn(config.command)),
     ...behaviourView(container, isStandIn),
+    ...(container.execution && { execution: container.execution }),
     ...(ownPage && { ownPage }),
     ...(ownCode && { ownCode }),
     ...(container.wasOverloaded && { wasOverloaded: true }),
@@ -102,6 +104,7 @@ function describes(view: ContainerView, container: Container, isStandIn: boolean
     view.startedAt === container.startedAt &&
     view.finishedAt === container.finishedAt &&
     view.exitCode === container.exitCode &&
+    deepEqual(view.execution, container.execution) &&
     Boolean(view.standIn) === isStandIn &&
     (!isStandIn || view.standInPorts?.length === container.listening.length) &&
     view.takenPort === takenPortOf(container) &&

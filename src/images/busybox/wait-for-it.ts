@@ -3,8 +3,10 @@
  * command. Many images run it before a program that needs a database. Source: `vishnubob/wait-for-it: wait-for-it.sh`.
  * Simplified: it is recognized by its name, whatever the file contains.
  */
+
 import type { Image } from '../../engine/runtime/container.ts';
 import { chosenProgram, deliverInput, type Program, type ProgramContext } from '../../engine/runtime/program.ts';
+import { imitationOf } from '../imitation.ts';
 import { derived, type Step } from '../servers/derived-context.ts';
 
 /** Returns true if the path has this script's name. */
@@ -64,6 +66,7 @@ export function waitingProgram(catalogue: Catalogue): Program<WaitState> {
     const { program: usual, argv } = catalogue.forImage(image);
     const isEarlier = context.earlier.includes('standInCode');
     const program = isEarlier ? usual : chosenProgram(usual, context, argv, catalogue.named);
+    context.executes?.(imitationOf(context.image, 'server'));
     state.inner = { name: program.name, state: program.start(context, argv) };
   };
 

@@ -7,6 +7,7 @@ import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
 import type { SqlAnswer, SqlResult } from '../../lib/clients/psql.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
+import { imitationOf } from '../imitation.ts';
 import { type Call, callingServer, nodeError, type Replies, type Reply, type Step } from '../servers/calling-server.ts';
 import { sqlAnswerOf, sqlRequest } from '../servers/database.ts';
 import { html, json, page, pathOf, secretVariable, variable } from '../servers/http-server.ts';
@@ -31,6 +32,7 @@ const published = callingServer({
   name: 'blog',
   timeoutSeconds: 10,
   start(context) {
+    if (context.image?.history) context.executes?.(imitationOf(context.image, 'page'));
     const port = Number(variable(context, 'PORT')) || 3000;
     context.log('stdout', `${constant(context, 'TITLE')} ${constant(context, 'VERSION')} is listening on port ${port}`);
     context.sockets.listen(port);

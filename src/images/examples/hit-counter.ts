@@ -9,6 +9,7 @@
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, type FlowTarget, type IncomingRequest, textRequest } from '../../engine/runtime/sockets.ts';
 import { parseResp } from '../../lib/clients/redis-cli.ts';
+import { imitationOf } from '../imitation.ts';
 import { redisProblem } from '../redis/redis.ts';
 import { callingServer } from '../servers/calling-server.ts';
 import { html, logDate, pathOf, served, variable } from '../servers/http-server.ts';
@@ -20,6 +21,7 @@ export const hitCounter: Program = callingServer({
   name: 'hit-counter',
   timeoutSeconds: 10,
   start(context, argv, notes) {
+    if (context.image?.history) context.executes?.(imitationOf(context.image, 'page'));
     const named = argv.find((word) => word.endsWith('.py')) ?? variable(context, 'FLASK_APP') ?? fromImage(context);
     const name = named.endsWith('.py') ? named : `${named}.py`;
     const folder = context.config.workingDir || context.image?.workingDir || '';

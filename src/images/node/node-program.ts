@@ -37,6 +37,7 @@ export const node: Program<NodeState> = {
     !behaviourOf(context.config.labels).stand_in &&
     whyStandIn(context, argv) === null,
   start(context, argv) {
+    context.executes?.({ kind: 'code' });
     context.servesOwnPage?.();
     context.schedule(STARTUP, NEXT_STEP);
     return { ...(planOf(context, argv) as Plan), run: null, input: context.stdin ? [] : [null] };

@@ -9,6 +9,7 @@ import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
 import { decoded } from '../../lib/percent-decoded.ts';
+import { imitationOf } from '../imitation.ts';
 import { endsOnSignal, page, pathOf, sendResponse, served } from '../servers/http-server.ts';
 import { OWN_PAGE } from '../servers/stand-in.ts';
 import { typeOf } from '../servers/web.ts';
@@ -40,6 +41,7 @@ export const ownPage: Program<Site> = {
         'swarmscope: only this container can reach 127.0.0.1. To accept other connections, listen on 0.0.0.0.',
       );
     for (const line of site.log) context.log('stdout', line);
+    context.executes?.(imitationOf(context.image, 'page'));
     context.servesOwnPage?.();
     context.sockets.listen(port, 'tcp', isLoopback ? { addresses: ['127.0.0.1'] } : {});
     return site;

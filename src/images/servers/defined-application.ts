@@ -44,6 +44,7 @@ const LONGEST_RESULT = 2000;
 export const definedApplication: Program<ApplicationState> = {
   name: 'defined-application',
   start(context) {
+    context.executes?.({ kind: 'stand-in', reason: { is: 'defined' } });
     const behaviour = behaviourOf(context.config.labels);
     const ports = new Set(behaviour.ports ?? expectedPorts(context));
     for (const port of ports) context.sockets.listen(port);

@@ -13,6 +13,7 @@ import { gapSentence } from '../../lib/gap-sentence.ts';
 import { selfSigned } from '../../lib/tls/pem.ts';
 import { isUsersOwn } from '../catalogue/example-images.ts';
 import { metadataOfImage, originOf } from '../catalogue/metadata.ts';
+import { loadedBuilder } from '../program-registry.ts';
 import { sqlWire } from '../sql/wire.on-demand.ts';
 import { addressesInArguments, listenAt } from './bind-address.ts';
 import { MYSQL } from './database-images.ts';
@@ -57,7 +58,9 @@ export const standIn: Program<StandInState> = {
   accepts: ({ image, earlier }) =>
     !earlier.includes('standInCode') && !(image && isUsersOwn(originOf(image).repository)),
   start(context, argv) {
-    context.log('stdout', `swarmscope: this is a stand-in for ${imageName(context)}, which is not simulated. ${HINT}`);
+    const { reason, clause } = loadedBuilder().explainStandIn(context, argv);
+    context.executes?.({ kind: 'stand-in', reason });
+    context.log('stdout', `swarmscope: this is a stand-in for ${imageName(context)}, because ${clause}. ${HINT}`);
     const definedPorts = behaviourOf(context.config.labels).ports;
     const exposed = definedPorts || context.earlier.includes('standInCode') ? null : exposedByUser(context.image);
     const ports = definedPorts ?? (exposed ? withConfiguredPorts(exposed, context, argv) : portsOf(context, argv));

@@ -154,7 +154,8 @@ function perform(daemon: Daemon, call: Call, build: Build, instruction: Instruct
   const container = isCopy(instruction) ? '' : hexId(daemon.host.random('build')).slice(0, 12);
   const run =
     instruction.name === 'RUN' ? runStep({ ...placeOf(daemon, build.image, build.variables), instruction }) : null;
-  const files = isCopy(instruction) ? copied(daemon, call, build, instruction, args) : (run ?? build.image).files;
+  const copy = isCopy(instruction) ? copied(daemon, call, build, instruction, args) : null;
+  const { files } = copy ?? run ?? build.image;
   const salt = build.usesCache ? daemon.state.disk.id : container;
   build.image = imageAfter(build, {
     instruction,
@@ -162,6 +163,7 @@ function perform(daemon: Daemon, call: Call, build: Build, instruction: Instruct
     files,
     isExact: run?.isExact === true,
     hasRunCode: run?.hasRunCode === true,
+    assumedPaths: copy?.assumedPaths ?? [],
     salt,
     now: daemon.host.now,
   });
@@ -255,15 +257,23 @@ function pulled(daemon: Daemon, call: Call): void {
 // ---- files
 
 /** Returns the image's files after `COPY [--from=stage] source ... target`. Throws `ParseError`. */
-function copied(daemon: Daemon, call: Call, build: Build, instruction: Instruction, args: string[]): Image['files'] {
+function copied(
+  daemon: Daemon,
+  call: Call,
+  build: Build,
+  instruction: Instruction,
+  args: string[],
+): { files: Image['files']; assumedPaths: readonly string[] } {
   const { documents } = instruction;
   const inline = documents.map((one) => ({ path: one.name, text: textOf(build, one), mode: 0o644 }));
   const documentOf = (source: string) => documents.find(({ word }) => word === source);
   const sources = args.slice(0, -1);
   const paths = sources.filter((source) => !documentOf(source));
-  const entries = [...offeredFiles(daemon, call, build, instruction, paths), ...inline];
+  const { offered, assumedPaths = [] } = offeredFiles(daemon, call, build, instruction, paths);
+  const entries = [...offered, ...inline];
   const names = sources.map((source) => documentOf(source)?.name ?? source);
-  return withCopied(daemon.host.runtime.library, build.image!, entries, names, args.at(-1) ?? '', daemon.host.now);
+  const { runtime, now } = daemon.host;
+  return { files: withCopied(runtime.library, build.image!, entries, names, args.at(-1) ?? '', now), assumedPaths };
 }
 
 /** Returns the files of the build context, or of what `--from` names. Throws `ParseError` if a source is missing. */
@@ -273,24 +283,24 @@ function offeredFiles(
   build: Build,
   instruction: Instruction,
   sources: readonly string[],
-): readonly ArchiveEntry[] {
+): { offered: readonly ArchiveEntry[]; assumedPaths?: readonly string[] } {
   const { library } = daemon.host.runtime;
   const name = sourceOf(instruction);
   if (name === undefined) {
     const missing = absentFromContext(build.files, sources);
-    if (missing === undefined) return build.files;
+    if (missing === undefined) return { offered: build.files };
     throw new ParseError(
       `${instruction.name} failed: file not found in build context or excluded by .dockerignore: stat ${missing}: file does not exist`,
     );
   }
-  if (build.isEarlier) return entriesOf(library, stageNamed(build, name)?.image ?? SCRATCH, false);
+  if (build.isEarlier) return { offered: entriesOf(library, stageNamed(build, name)?.image ?? SCRATCH, false) };
   const image = imageNamed(daemon, build, name)!;
   const unknown = absentFrom(library, image, sources);
   const missing = unknown.find((path) => library.knowsFile(image, path));
   if (missing !== undefined) throw new ParseError(`COPY failed: stat ${missing.slice(1)}: file does not exist`);
   if (unknown.length > 0)
     writeOutput(daemon, call, `swarmscope: not simulated, and assumed to exist: ${unknown.join(', ')}.\n`);
-  return entriesOf(library, image, true);
+  return { offered: entriesOf(library, image, true), assumedPaths: unknown };
 }
 
 function withLabels(image: Image, labels: Build['labels']): Image {

@@ -4,12 +4,13 @@
  */
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
+import { containerOfService, representativeContainer } from '../../../diagnosis/assessment/execution.ts';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';
+import { lackingText, standInReasonText } from '../../../diagnosis/words/execution-text.ts';
 import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
 import { ManualLink } from '../../actions/manual-link.tsx';
 import { CodeLines } from '../../components/code.tsx';
 import { MANUAL_PAGES } from '../../state/manual.ts';
-import { taskWithId } from '../../state/rows.ts';
 
 const EXAMPLE = `x-swarmscope:
   ports: [8080]
@@ -20,36 +21,24 @@ const EXAMPLE = `x-swarmscope:
 /** Returns the container that represents the object. For a service, that is its newest, preferably a running one. */
 function containerOf(snapshot: Snapshot, inspected: Inspected): ContainerView | undefined {
   if (inspected.kind === 'container') return inspected.container;
-  if (inspected.kind !== 'task' && inspected.kind !== 'service') return undefined;
-  const belongsToObject = ({ taskId }: ContainerView): boolean =>
-    inspected.kind === 'task'
-      ? taskId === inspected.task.id
-      : taskWithId(snapshot, taskId)?.serviceId === inspected.service.id;
-  let best: ContainerView | undefined;
-  for (const { containers } of snapshot.machines)
-    for (const container of containers)
-      if (container.startedAt !== null && (!best || isPreferred(container, best)) && belongsToObject(container))
-        best = container;
-  return best;
-}
-
-function isPreferred(a: ContainerView, b: ContainerView): boolean {
-  const isRunning = a.state === 'running';
-  if (isRunning !== (b.state === 'running')) return isRunning;
-  return a.startedAt! > b.startedAt!;
+  if (inspected.kind === 'task') return representativeContainer(snapshot, new Set([inspected.task.id]));
+  return inspected.kind === 'service' ? containerOfService(snapshot, inspected.service.id) : undefined;
 }
 
 export function ImageNote({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
-  const { standIn, ownPage, behaviour } = containerOf(snapshot, inspected) ?? {};
-  if (!standIn && !ownPage && !behaviour) return null;
+  const { standIn, ownPage, behaviour, execution } = containerOf(snapshot, inspected) ?? {};
+  const lacks = execution?.kind === 'imitated' && execution.lacks;
+  if (!standIn && !ownPage && !behaviour && !lacks) return null;
   return (
     <section aria-label={t`Simulated image`} className="mt-3 text-small leading-5 text-t2">
       {ownPage && (
         <p className="wrap-anywhere">{t`${ownPage} was recognised as a simple page. Its code does not run here: its text is served with the host name and environment variables filled in.`}</p>
       )}
+      {lacks && <p className="wrap-anywhere">{lackingText(lacks)}</p>}
       {standIn && (
         <>
           <p>{t`This image is a stand-in. Its real software does not run here: a generic server listens on its ports and stays up.`}</p>
+          {execution?.kind === 'stand-in' && <p className="wrap-anywhere">{standInReasonText(execution.reason)}</p>}
           <details>
             <summary className="cursor-pointer py-1 hover:text-t1 phone:py-3">{t`Define its behaviour`}</summary>
             <p>{t`Add a block like this to its service in the stack file. Real Docker ignores it.`}</p>

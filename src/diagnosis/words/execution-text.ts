@@ -1,0 +1,39 @@
+/** Words how a service is played, for the page. `images/stand-in-reason.ts` has the same reasons for logs. */
+import { t } from '@lingui/core/macro';
+import type { StandInReason } from '../../protocol/stand-in-reason.ts';
+
+/** Whole sentences. */
+export function standInReasonText(reason: StandInReason): string {
+  switch (reason.is) {
+    case 'language': {
+      const { name } = reason;
+      return name ? t`${name} does not run here.` : t`Its program does not run here, because it is not for Node.js.`;
+    }
+    case 'package': {
+      const { name } = reason;
+      return t`The package ${name} is not simulated.`;
+    }
+    case 'command': {
+      const { command } = reason;
+      return t`“${command}” does not run here.`;
+    }
+    case 'missing-file': {
+      const { file } = reason;
+      return t`It lacks ${file}, which may come from a build step that does not run here.`;
+    }
+    case 'software': {
+      const { name } = reason;
+      return t`${name} is not simulated.`;
+    }
+    case 'image':
+      return t`Its image was not built here, so its code is unknown.`;
+    case 'defined':
+      return t`x-swarmscope or a label asks for a stand-in.`;
+  }
+}
+
+/** For an imitation whose image lacks the output of a build step. */
+export function lackingText(lacks: readonly string[]): string {
+  const paths = lacks.join(', ');
+  return t`It lacks ${paths}, because the build step that makes it does not run here.`;
+}
