@@ -199,8 +199,12 @@ test('the picture makes room for a panel that would cover its subject anywhere, 
   await expect(swarm.selected).toHaveText('web');
   await expect.poll(() => overlaps(swarm.inspector, swarm.stage)).toBe(false);
   await expect(swarm.card('node5')).toBeInViewport({ ratio: 1 });
+  // A slow way back shows whether `painted` waits for it, as exports and later tests need.
+  await swarm.page.locator('#stage').evaluate((stage) => stage.style.setProperty('transition-duration', '60s'));
   await swarm.page.keyboard.press('Escape');
-  await expect.poll(() => swarm.card('node5').boundingBox()).toEqual(before);
+  await swarm.painted();
+  await swarm.page.locator('#stage').evaluate((stage) => stage.style.removeProperty('transition-duration'));
+  expect(await swarm.card('node5').boundingBox()).toEqual(before);
 });
 
 test('the crown leaves no tooltip behind', async ({ swarm, page }) => {

@@ -17,6 +17,8 @@ export async function untilRendered(): Promise<void> {
     tickNow();
     flushThrottled();
   });
+  // The stage's width changes gradually when a panel opens or closes.
+  for (const narrowing of document.getElementById('stage')?.getAnimations() ?? []) narrowing.finish();
   finishTransitions();
   await nextFrame();
 }
