@@ -14,6 +14,20 @@ testSentences([
     says: /^s_app was deployed\. Swarm ignores the file's restart and container_name/,
   },
   {
+    name: 'nothing has built the image of a service with build',
+    moves: deploy('app: { image: nginx, build: . }'),
+    says: /Swarm ignores the file's build/,
+  },
+  {
+    name: 'the image of a service with build has been built and pushed',
+    moves: [
+      'node1: echo FROM nginx > Dockerfile && echo x | docker login -u me --password-stdin',
+      'node1: docker build -t me/app . && docker push me/app',
+      ...deploy('app: { image: me/app, build: ., restart: always }'),
+    ],
+    says: /Swarm ignores the file's restart\./,
+  },
+  {
     name: 'an unset variable makes a task exit',
     moves: [...deploy('db: { image: postgres, environment: ["POSTGRES_PASSWORD=$PW"] }'), 'wait 25'],
     says: /^s_db.1 keeps exiting.*The variable PW was unset/,
