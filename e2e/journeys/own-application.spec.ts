@@ -144,7 +144,7 @@ test('a folder is edited beside the picture, and unsaved text survives a reload 
   await expect(textOf(page)).toContainText('USER node');
 
   await page.reload();
-  await tab(page, 'src/app.js').click();
+  await tab(page, 'app.js').click();
   await expect(textOf(page)).toHaveText('saved and not');
   expect((await swarm.run('node1', 'cat ~/shop/src/app.js')).screen).toBe('saved');
 

@@ -245,8 +245,13 @@ export const CALLS = {
   'line-help': call({ host: text, line: text }).answers<{ words: HelpedWord[] }>(),
   /** Repairs the line that was entered last. Null if that was on another host, or no finding blames a word of it. */
   'line-repair': call({ host: text }).answers<{ repair: LineRepair | null }>(),
-  /** Writes a file and its missing folders, and prints nothing. */
-  'write-file': call({ host: text, path: text, text }).answers<{ failure: string | null }>(),
+  /** Writes a file and its missing folders, and prints nothing. With `isNew`, it replaces no file. */
+  'write-file': call({ host: text, path: text, text, isNew: v.optional(flag) }).answers<{ failure: string | null }>(),
+  /** Renames a file within its folder, or deletes it if `to` is null. It replaces no file. `name` is the new name. */
+  'move-file': call({ host: text, folder: text, file: text, to: v.nullable(text) }).answers<{
+    failure: string | null;
+    name: string | null;
+  }>(),
   /** Returns the snapshot. `of` asks for an earlier one, of this or another branch, without seeking there. */
   snapshot: call({
     of: v.optional(

@@ -19,6 +19,7 @@ const SELF_SUFFICIENT: ReadonlySet<PageCall['call']> = new Set([
   'load-stop',
   'look',
   'moment',
+  'move-file',
   'redo',
   'run',
   'running-command',

@@ -1,6 +1,7 @@
 /** Tells from a snapshot which services clients can use, which pass their requests on, and which can be scaled. */
 import { isWebPort } from '../../docker/web-port.ts';
 import { imageKind, isRegistryImage } from '../../images/kinds/image-kind.ts';
+import type { LoadOrder } from '../../protocol/network-call.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 
 const WEB_SERVER = /(^|\/)(nginx|httpd|caddy)[^/]*$/;
@@ -19,6 +20,15 @@ export const isSuppliedRegistry = ({
   !stack &&
   isRegistryImage(image) &&
   mounts.some(({ source, target }) => source === 'images' && target === '/var/lib/registry');
+
+/**
+ * Keeps the background clients from the supplied registry. They call every port until an order names their routes, and
+ * from then on they skip registries.
+ */
+export function sparingRegistry<Order extends Pick<LoadOrder, 'web'>>(order: Order, snapshot: Snapshot): Order {
+  const hasRoutes = order.web ?? snapshot.network?.loads.some(({ ambient, web }) => ambient && web);
+  return hasRoutes || !snapshot.services.some(isSuppliedRegistry) ? order : { ...order, web: [] };
+}
 
 export const webPortsOf = ({ image, ports }: ServiceView): ServiceView['ports'] =>
   isRegistryImage(image)

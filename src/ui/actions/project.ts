@@ -2,26 +2,34 @@
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import { retrying } from '../../lib/retry.ts';
+import { ambientOrder } from '../../protocol/network-call.ts';
 import type { ProjectExport, ProjectNeed } from '../../protocol/project-plan.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { isSuppliedRegistry } from '../../stacks/clients/service-roles.ts';
 import { downloadBlob } from '../components/download.ts';
-import { onNewSession } from '../state/cluster-store.ts';
+import { startLoad } from '../state/client-requests.ts';
+import { onNewSession, useCluster } from '../state/cluster-store.ts';
 import { waitForCommandEnd } from '../state/command-ends.ts';
 import { keepLowUntil, showTerminal } from '../state/dock.ts';
 import { endEditors } from '../state/open-editors.ts';
+import { machineNamed } from '../state/rows.ts';
 import { typeCommand } from '../state/terminal-sessions.ts';
 import { call } from '../state/worker-client.ts';
 import { chooseFile, replaceText, saveAllFiles, setStatus, useWorkspace } from '../state/workspace.ts';
+import { ambientLoad } from './quick-actions.ts';
 import { leaveBreach } from './watch-breach.ts';
 
 interface DeploymentState {
   isRunning: boolean;
   /** What has stopped the last attempt before its first command. */
   need: ProjectNeed | null;
+  /** The host whose lack of power has stopped the last attempt. */
+  offHost: string | null;
   /** The texts of the optional needs that the user has passed over. */
   skipped: readonly string[];
 }
 
-const IDLE: DeploymentState = { isRunning: false, need: null, skipped: [] };
+const IDLE: DeploymentState = { isRunning: false, need: null, offHost: null, skipped: [] };
 
 export const useDeployment = create<DeploymentState>()(() => IDLE);
 const { getState: get, setState: set } = useDeployment;
@@ -29,6 +37,15 @@ const { getState: get, setState: set } = useDeployment;
 onNewSession(() => set(IDLE));
 
 export const dismissNeed = (): void => set({ need: null });
+
+export const isOff = ({ snapshot }: { snapshot: Snapshot | null }, host: string): boolean =>
+  snapshot !== null && machineNamed(snapshot, host)?.power === false;
+
+// The note must not come back with the next power cut.
+useCluster.subscribe((state, before) => {
+  const { offHost } = get();
+  if (offHost !== null && isOff(before, offHost) && !isOff(state, offHost)) set({ offHost: null });
+});
 
 function place(): { host: string; folder: string; file?: string } {
   const { host, folder, file } = useWorkspace.getState();
@@ -43,7 +60,12 @@ async function typeAll(host: string, commands: readonly string[]): Promise<boole
     const end = waitForCommandEnd(host, command);
     keepLowUntil(end);
     typeCommand(host, command);
-    if ((await end) === 0) continue;
+    const exit = await end;
+    if (exit === 0) continue;
+    if (exit === 'power-off') {
+      set({ offHost: host });
+      return false;
+    }
     const name = /docker( stack| service)? \w+/.exec(command)?.[0] ?? command;
     setStatus(t`${name} failed. The terminal says why.`);
     return false;
@@ -51,16 +73,29 @@ async function typeAll(host: string, commands: readonly string[]): Promise<boole
   return true;
 }
 
+/** Clients that were there before the registry call every port. The worker gives their successors routes. */
+async function takeClientsOffRegistry(): Promise<void> {
+  const { snapshot } = useCluster.getState();
+  const load = ambientLoad(snapshot);
+  if (load?.running && !load.web && snapshot?.services.some(isSuppliedRegistry))
+    await startLoad(ambientOrder(load.perSecond, load.timeout / 1000), true);
+}
+
 /** Saves, and runs `first`, the folder's commands and `last`. Resolves to true if the stack has been deployed. */
 export async function buildAndDeploy(first: readonly string[] = [], last: readonly string[] = []): Promise<boolean> {
   if (get().isRunning) return false;
   const wanted = place();
-  set({ isRunning: true, need: null });
+  set({ isRunning: true, need: null, offHost: null });
   setStatus('');
   try {
     await leaveBreach();
+    if (isOff(useCluster.getState(), wanted.host)) {
+      set({ offHost: wanted.host });
+      return false;
+    }
     if ((await saveAllFiles()) !== null) return false;
     if (first.length > 0 && !(await typeAll(wanted.host, first))) return false;
+    await takeClientsOffRegistry();
     const { commands, need } = (await call({ call: 'plan-project', ...wanted })).plan;
     if (!need || get().skipped.includes(need.text)) return await typeAll(wanted.host, [...commands, ...last]);
     set({ need });

@@ -240,6 +240,32 @@ export function noteSaved({ host, path, text }: Draft): void {
   set({ drafts, ...(file !== null && { files: { ...state.files, [file]: text } }) });
 }
 
+/** Records that a file has another name, or none. Its unsaved text follows it, and a deleted file's neighbour comes to the front. */
+export function noteMoved(place: WorkspacePlace, file: string, to: string | null): void {
+  const { host, folder } = place;
+  const drafts = get().drafts.flatMap((draft) => {
+    if (draft.host !== host || draft.path !== pathIn(folder, file)) return draft;
+    return to === null ? [] : { ...draft, path: pathIn(folder, to) };
+  });
+  if (!isAt(place)) return set({ drafts });
+  const { files: before, file: shown } = get();
+  const files = Object.fromEntries(
+    Object.entries(before).flatMap(([name, text]) =>
+      name !== file ? [[name, text]] : to === null ? [] : [[to, text]],
+    ),
+  );
+  const neighbour = Object.keys(files)[Math.max(0, Object.keys(before).indexOf(file) - 1)];
+  moves++;
+  stamp = undefined;
+  set({ drafts, files, ...(shown === file && { file: to ?? neighbour ?? null }) });
+}
+
+/** Keeps a text as unsaved, even an empty one whose file does not exist. */
+export function keepDraft(draft: Draft): void {
+  discardDraft(draft);
+  set({ drafts: [...get().drafts, draft] });
+}
+
 /** Resolves to why the file was not written, which the workspace shows too, or to null. */
 export async function saveFile(file: string): Promise<string | null> {
   const state = get();

@@ -240,6 +240,10 @@ export class LoadedWorld {
         this.lecture?.leave();
         this.notes.add({ is: 'saved', host, file });
       },
+      onMoved: (host, command) => {
+        this.lecture?.leave();
+        this.notes.noteLine(host, command);
+      },
       edit: (host, text, signal) => this.editors.open(host, text, signal),
       onDestructive: (host, isDestructive) => session.post({ type: 'terminal-line', host, isDestructive }),
       onPreview: (typed) => session.onPreview(this, typed),

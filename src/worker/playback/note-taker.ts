@@ -46,6 +46,13 @@ export class NoteTaker {
     };
   }
 
+  /** Notes a command that has the effect of a click, and has ended at once. Like a saved file, it is noted in the past too. */
+  noteLine(host: string, command: string): void {
+    const line = this.#travel.branch.recording.inputs.length;
+    this.add({ is: 'typed', line, host, command });
+    this.add({ is: 'ended', line, exit: 0 });
+  }
+
   /** Called when the next input is about to be applied, on the branch that takes it. */
   beforeInput(): void {
     const note = this.#pending;

@@ -15,6 +15,7 @@ import type { AnswerOf, PageCall, RunResult } from '../../protocol/worker-messag
 import { MomentCopies } from '../../sandbox/copy/moment-copies.ts';
 import { restoreWorld, type World } from '../../sandbox/simulation/world.ts';
 import { isRead, WorldDriver } from '../../sandbox/simulation/world-driver.ts';
+import { sparingRegistry } from '../../stacks/clients/service-roles.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import type { PageView } from '../playback/page-view.ts';
 import type { SessionContext } from './session-context.ts';
@@ -230,7 +231,8 @@ export class SessionInputs {
     return result;
   }
 
-  startLoad({ order, continues, beginsRushHour }: PageCall<'load-start'>): number {
+  startLoad({ order: given, continues, beginsRushHour }: PageCall<'load-start'>): number {
+    const order = given.ambient ? sparingRegistry(given, this.#loaded.travel.shown.snapshot()) : given;
     const other = this.#mirror();
     const { perSecond, visitors, rushHour } = order;
     const action: UserAction =

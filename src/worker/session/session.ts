@@ -11,6 +11,7 @@ import { requiredCode } from '../../lib/required-code.ts';
 import type { ApiChunk, ApiClient, ApiRequest } from '../../protocol/api.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
+import type { LoadOrder } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { Answer } from '../../protocol/what-if.ts';
@@ -29,6 +30,7 @@ import { startAmbientClients } from '../../sandbox/history/ambient-clients.ts';
 import { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { listSavedFiles } from '../../sandbox/saved/saved-files.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
+import { sparingRegistry } from '../../stacks/clients/service-roles.ts';
 import { LazyAutosave } from '../autosave/lazy-autosave.ts';
 import type { SessionPlatform } from '../platform.ts';
 import { Breakpoints } from '../playback/breakpoints.ts';
@@ -451,6 +453,7 @@ export class Session {
     'try-sheet': async (call) => (await loadPlaytests()).trySheet(this.#context, call),
     folder: async (call) => (await loadWorkspaceCalls()).readFolder(this.#context, call),
     'write-file': async (call) => (await loadWorkspaceCalls()).writeFile(this.#context, call),
+    'move-file': async (call) => (await loadWorkspaceCalls()).moveFile(this.#context, call),
     'plan-project': async (call) => (await loadProjectCalls()).plan(this.#context, call),
     'export-project': async (call) => (await loadProjectCalls()).exportFolder(this.#context, call),
     'line-help': async (call) => (await loadTerminalHelp()).helpForLine(this.#context, call),
@@ -555,8 +558,11 @@ export class Session {
     this.#playback?.loaded.leave();
     this.#crashed = null;
     if (!this.#leader) this.#pacer.playIf(!(from instanceof TimeTravel));
-    if (clients)
-      startAmbientClients(loaded.travel, typeof clients === 'object' ? clients : { visitors: clients === 'visitors' });
+    if (clients) {
+      const order: Pick<LoadOrder, 'visitors' | 'web'> =
+        typeof clients === 'object' ? clients : { visitors: clients === 'visitors' };
+      startAmbientClients(loaded.travel, sparingRegistry(order, loaded.travel.shown.snapshot()));
+    }
     const playback = new Playback(this.#context, loaded);
     this.#playback = playback;
     playback.begin(restored !== null);

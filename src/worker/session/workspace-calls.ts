@@ -1,9 +1,9 @@
-/** Answers the calls with which the workspace lists, checks and writes the files of a host's folder. */
+/** Answers the calls with which the workspace lists, checks, writes and moves the files of a host's folder. */
 import { t } from '@lingui/core/macro';
 import { examine } from '../../cli/editor/editor.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { isWithin } from '../../protocol/host-files.ts';
-import { parentOf, resolvePath } from '../../shell/os/paths.ts';
+import { nameOf, parentOf, resolvePath } from '../../shell/os/paths.ts';
 import type { FileSystem } from '../../shell/process.ts';
 import { HOME } from '../../shell/shell.ts';
 import { listFolder } from '../terminals/folder-listing.ts';
@@ -22,20 +22,33 @@ export async function reach(
   return { terminal, files: runner.host(host)!.files };
 }
 
+const nameBelow = (folder: string, path: string): string => path.slice(folder === '/' ? 1 : folder.length + 1);
+
 export const readFolder: Handler<'folder'> = async (session, { host, folder: wanted = '.', file, known }) => {
   const { terminal, files } = await reach(session, host);
   const start = resolvePath(terminal.shell?.cwd ?? HOME, withHome(wanted));
   const path = file === undefined ? null : resolvePath(start, withHome(file));
   if (path !== null && files.isDirectory(path)) return { folder: start, file: null, ...listFolder(files, start, null) };
   const folder = path === null || isWithin(path, start) ? start : parentOf(path);
-  const name = path?.slice(folder === '/' ? 1 : folder.length + 1) ?? null;
+  const name = path === null ? null : nameBelow(folder, path);
   const listing = listFolder(files, folder, name);
   return { folder, file: name, stamp: listing.stamp, files: listing.stamp === known ? null : listing.files };
 };
 
-export const writeFile: Handler<'write-file'> = async (session, { host, path, text }) => ({
-  failure: (await reach(session, host)).terminal.writeFile(path, text),
-});
+export const writeFile: Handler<'write-file'> = async (session, { host, path, text, isNew }) => {
+  const { terminal, files } = await reach(session, host);
+  return { failure: isNew && files.read(path) !== null ? t`${path} exists already.` : terminal.writeFile(path, text) };
+};
+
+export const moveFile: Handler<'move-file'> = async (session, { host, folder, file, to }) => {
+  const { terminal } = await reach(session, host);
+  const path = resolvePath(folder, file);
+  if (to === null) return { failure: terminal.moveFile(path, null), name: null };
+  // As with `mv`, a name that ends in a slash is the folder to move to.
+  const target = resolvePath(folder, withHome(to.endsWith('/') ? to + nameOf(path) : to));
+  if (!isWithin(target, folder)) return { failure: t`${target} is outside ${folder}.`, name: null };
+  return { failure: target === path ? null : terminal.moveFile(path, target), name: nameBelow(folder, target) };
+};
 
 export const examineText: Handler<'examine-text'> = async (session, { host, question }) => {
   const { terminal, files } = await reach(session, host);

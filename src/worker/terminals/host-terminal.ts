@@ -7,6 +7,7 @@
 import { t } from '@lingui/core/macro';
 import { isDestructive } from '../../cli/docker/destructive.ts';
 import { utf8Bytes } from '../../lib/base64.ts';
+import { quoteForTrace } from '../../lib/text/quoting.ts';
 import type { CancelSignal } from '../../protocol/api.ts';
 import type { CommandFact } from '../../protocol/command-report.ts';
 import { type CommandRunner, completers, type TypedCommand } from '../../sandbox/commands/command-runner.ts';
@@ -34,6 +35,8 @@ export interface TerminalContext {
   onCommand?(host: string, command: string, endpoint?: string): TerminalSession['onEnd'] | undefined;
   /** An editor or a drop has written a file. */
   onSaved?(host: string, file: { path: string; text: string }): void;
+  /** The workspace has renamed or deleted a file, as `command` would. */
+  onMoved?(host: string, command: string): void;
   /** The line at a host's prompt became destructive, or stopped being so. */
   onDestructive?(host: string, isDestructive: boolean): void;
   /** The user has asked for a preview of a command line. */
@@ -313,6 +316,26 @@ export class HostTerminal {
     if (why !== null) return t`${path} was not written: ${why}`;
     files.write(path, text);
     this.#context.onSaved?.(host, { path, text });
+    return null;
+  }
+
+  /** Renames a file, or deletes it if `to` is null. Both paths are absolute. Returns why nothing was done, or null. */
+  moveFile(path: string, to: string | null): string | null {
+    const { host, shell } = this;
+    if (!shell) return t`${path} was not changed: ${host} is powered off.`;
+    const { files } = shell.host;
+    const text = files.read(path);
+    if (text === null) return t`${path} does not exist.`;
+    let command = `rm ${quoteForTrace(path)}`;
+    if (to !== null) {
+      const why = files.read(to) === null ? whyNotCreatable(files, to) : 'File exists';
+      if (why !== null) return t`${path} was not renamed to ${to}: ${why}`;
+      const makesFolder = files.isDirectory(parentOf(to)) ? '' : `mkdir -p ${quoteForTrace(parentOf(to))} && `;
+      command = `${makesFolder}mv ${quoteForTrace(path)} ${quoteForTrace(to)}`;
+      files.write(to, text);
+    }
+    files.remove(path);
+    this.#context.onMoved?.(host, command);
     return null;
   }
 

@@ -6,6 +6,7 @@ import { createCluster } from '../../../images/clusters.ts';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import { describeCluster } from '../../../ui/features/caption/idle-caption.ts';
 import { suggestedUrl } from '../../../ui/features/terminal/browser/published.ts';
+import { projectUser } from './project-user.ts';
 
 const snapshot = createCluster(scenarioNamed('my-app')).snapshot();
 
@@ -31,4 +32,17 @@ test.each([
   cluster.startLoad({ ...ambientOrder(2), web: [] });
   cluster.advance(cluster.now + 5e6);
   expect(cluster.snapshot().network.loads[0].sent > 0).toBe(isCalled);
+});
+
+test.each([true, false, 'visitors'])('with the opening clients %s, the starter is called alone', async (clients) => {
+  const { call, deploy } = await projectUser('my-app', '/notes');
+  await call({ call: 'load', start: 'my-app', paused: true, clients });
+  if (!clients) await call({ call: 'load-start', order: ambientOrder(2) });
+  await call({ call: 'advance', seconds: 5 });
+  expect((await call({ call: 'snapshot' })).snapshot.network.loads[0].sent).toBe(0);
+  if (clients !== true) return;
+  await deploy();
+  const { network, findings } = (await call({ call: 'snapshot' })).snapshot;
+  expect(new Set(network.loads[0].targets.map(({ port }) => port))).toEqual(new Set([8080]));
+  expect(findings.map(({ code }) => code)).not.toContain('stack-differs');
 });

@@ -17,6 +17,7 @@ import { useHasLessonColumn } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { readSetting, writeSetting } from '../../state/settings.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
+import { useWorkspace } from '../../state/workspace.ts';
 
 /** The setting that records that a lesson has been opened. Its name is public, so it must not change. */
 const INTRO_OFFERED_KEY = 'swarmscope.tour';
@@ -34,11 +35,13 @@ export function IntroOffer() {
   const hasLesson = useHasLessonColumn();
   // The name of an imported stack and its Assumptions button need the space.
   const isImported = useCluster((state) => state.start?.imported !== undefined);
+  // Someone who works on a project has found their way in.
+  const hasProject = useWorkspace(({ isOpen, project }) => isOpen && project !== null);
   const hasSpaceForLongLabel = useMedia('(min-width: 1260px)');
   useEffect(() => {
     if (hasLesson) writeSetting(INTRO_OFFERED_KEY, 'offered');
   }, [hasLesson]);
-  if (hasLesson || isImported || readSetting(INTRO_OFFERED_KEY) !== null) return null;
+  if (hasLesson || isImported || hasProject || readSetting(INTRO_OFFERED_KEY) !== null) return null;
   return (
     <>
       <Button

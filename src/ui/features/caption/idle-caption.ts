@@ -12,6 +12,7 @@ import { type CaptionText, captionLines, code } from '../../../diagnosis/words/w
 import { isRegistryImage } from '../../../images/kinds/image-kind.ts';
 import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
+import { registriesLast } from '../../../stacks/clients/service-roles.ts';
 import type { ViewId } from '../../state/cluster-store.ts';
 
 export interface IdleCaptionOptions {
@@ -152,7 +153,7 @@ const runningTasks = (cluster: Snapshot): number =>
 /** Describes one port of the routing mesh, preferably of a running service, or says that none is published. */
 function describeNetwork(cluster: Snapshot): CaptionText {
   const { services, networks } = cluster;
-  const ingressPorts = services.flatMap((service) =>
+  const ingressPorts = registriesLast(services).flatMap((service) =>
     service.ports
       .filter(({ mode }) => mode === 'ingress')
       .map((port) => ({ name: service.name, port, running: countsOf(cluster, service).count })),

@@ -8,9 +8,10 @@ import { keepChecking } from '../../actions/checklist.ts';
 import { leaveBreach, withChecklistError } from '../../actions/watch-breach.ts';
 import { Button } from '../../components/button.tsx';
 import { Tooltip } from '../../components/tooltip.tsx';
+import { useIsPhone } from '../../state/breakpoints.ts';
 import { announce, choosePromise, shownVerdict, useChecklist, useEditedFile } from '../../state/checklist.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { announcementOf, promiseName, standInCaveat, stateName } from './checklist-words.ts';
+import { announcementOf, promiseName, shortPromiseName, standInCaveat, stateName } from './checklist-words.ts';
 
 const LOOKS: Record<PromiseVerdict['state'], { icon: LucideIcon; colours: string }> = {
   waiting: { icon: Circle, colours: 'bg-card text-t2' },
@@ -39,14 +40,17 @@ export default function ChecklistRow(): JSX.Element {
   }, [words, isWatching, presses]);
   const hasStandIns = standInCaveat(verdicts) !== '';
   return (
-    <div className="flex min-h-8 flex-none items-start gap-2 px-5 desktop:low:px-2 phone:px-4">
+    <div
+      data-promises
+      className="flex min-h-8 flex-none items-start gap-2 px-5 desktop:low:px-2 phone:gap-1 phone:px-2"
+    >
       <ul
         aria-label={t`Promises`}
         aria-busy={isRunning}
-        className="flex min-w-0 flex-1 flex-wrap items-center gap-x-2 gap-y-1 pb-1 phone:justify-end"
+        className="flex min-w-0 flex-1 flex-wrap items-center gap-x-2 gap-y-1 pb-1 phone:flex-nowrap phone:gap-x-1"
       >
         {verdicts.map((verdict) => (
-          <li key={verdict.id}>
+          <li key={verdict.id} className="phone:min-w-0 phone:flex-auto">
             <PromiseChip
               verdict={verdict}
               isShown={verdict.id === shown}
@@ -58,8 +62,8 @@ export default function ChecklistRow(): JSX.Element {
             />
           </li>
         ))}
-        {edited && !isWatching && <li className="text-small text-t2">{t`before your edit`}</li>}
-        {hasStandIns && !isWatching && <li className="text-small text-t2">{t`* with a stand-in`}</li>}
+        {edited && !isWatching && <li className="text-small text-t2 phone:sr-only">{t`before your edit`}</li>}
+        {hasStandIns && !isWatching && <li className="text-small text-t2 phone:sr-only">{t`* with a stand-in`}</li>}
       </ul>
       {isWatching && (
         <Button
@@ -70,7 +74,7 @@ export default function ChecklistRow(): JSX.Element {
           onClick={() => void withChecklistError(leaveBreach)}
           className="h-7"
         >
-          {t`Go back`}
+          <span className="phone:sr-only">{t`Go back`}</span>
         </Button>
       )}
     </div>
@@ -85,6 +89,7 @@ function PromiseChip(props: {
 }): JSX.Element {
   const { verdict, isShown, isOutdated, onPress } = props;
   const { id, state, note } = verdict;
+  const isPhone = useIsPhone();
   const { icon: Icon } = LOOKS[state];
   // What was kept says nothing about the text in the editor.
   const { colours } = LOOKS[isOutdated && state === 'kept' ? 'waiting' : state];
@@ -96,10 +101,10 @@ function PromiseChip(props: {
         aria-current={isShown || undefined}
         aria-disabled={state === 'waiting'}
         onClick={() => state === 'waiting' || onPress()}
-        className={`flex h-7 items-center gap-1.5 rounded-control px-2 text-small font-[650] whitespace-nowrap transition-colors duration-120 ease-chrome inset-ring-current/40 hover:inset-ring aria-[current]:inset-ring outlined:border outlined:border-line2 phone:h-11 ${colours}`}
+        className={`flex h-7 items-center gap-1.5 rounded-control px-2 text-small font-[650] whitespace-nowrap transition-colors duration-120 ease-chrome inset-ring-current/40 hover:inset-ring aria-[current]:inset-ring outlined:border outlined:border-line2 phone:h-11 phone:w-full phone:flex-col phone:justify-center phone:gap-0 phone:px-1 ${colours}`}
       >
         <Icon size={15} aria-hidden="true" className="flex-none" />
-        {promiseName(id)}
+        {isPhone ? shortPromiseName(id) : promiseName(id)}
         {caveat && '*'}
         <span className="sr-only">{`: ${stateName(state)}. ${caveat}`}</span>
       </button>

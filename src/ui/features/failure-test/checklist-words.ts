@@ -13,6 +13,16 @@ export const promiseName = (id: PromiseId): string =>
     rollback: t({ message: 'Rolls back', context: 'promise' }),
   })[id];
 
+/** One word, for a phone's row. */
+export const shortPromiseName = (id: PromiseId): string =>
+  ({
+    answers: promiseName('answers'),
+    survives: t({ message: 'Survives', context: 'promise' }),
+    data: t({ message: 'Data', context: 'promise' }),
+    updates: t({ message: 'Updates', context: 'promise' }),
+    rollback: t({ message: 'Rollback', context: 'promise' }),
+  })[id];
+
 export const stateName = (state: PromiseVerdict['state']): string =>
   ({
     waiting: t`being tested`,

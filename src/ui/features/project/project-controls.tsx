@@ -1,20 +1,23 @@
 /** The workspace's buttons for its whole folder, and the note on what the folder lacks for a deployment. */
 import { t } from '@lingui/core/macro';
-import { Download, Rocket } from 'lucide-react';
+import { Download, Power, Rocket } from 'lucide-react';
 import type { JSX } from 'react';
 import {
   buildAndDeploy,
   dismissNeed,
   downloadProject,
+  isOff,
   skipNeed,
   supplyNeed,
   useDeployment,
 } from '../../actions/project.ts';
+import { toggleNodePower } from '../../actions/quick-actions.ts';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { CommandBlockButton } from '../../components/command-block.tsx';
 import { accentNote } from '../../components/surfaces.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { useCapability } from '../../state/capabilities.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 
 /** In a lesson or a lab sheet, typing the commands is the exercise. */
 function useIsOffered(): boolean {
@@ -40,6 +43,7 @@ export function NeedNote(): JSX.Element {
   const isOffered = useIsOffered();
   return (
     <div role="alert" className="flex-none">
+      {isOffered && <PowerNote />}
       {need && isOffered && (
         <div className={`${accentNote} mx-3 mt-2 space-y-1.5 pb-2.5`}>
           <div className="flex items-start justify-between gap-1">
@@ -64,6 +68,21 @@ export function NeedNote(): JSX.Element {
           </div>
         </div>
       )}
+    </div>
+  );
+}
+
+/** Says why Build and deploy has done nothing, for as long as that holds. */
+function PowerNote(): JSX.Element | null {
+  const host = useDeployment((state) => state.offHost);
+  const isStillOff = useCluster((state) => host !== null && isOff(state, host));
+  if (host === null || !isStillOff) return null;
+  return (
+    <div className={`${accentNote} mx-3 mt-2 flex flex-wrap items-center justify-between gap-x-3 gap-y-1`}>
+      <p className="min-w-40 flex-1">{t`${host} is powered off, so it cannot build and deploy.`}</p>
+      <Button variant="inverse" icon={Power} onClick={() => toggleNodePower(host)}>
+        {t`Power on ${host}`}
+      </Button>
     </div>
   );
 }

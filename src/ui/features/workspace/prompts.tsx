@@ -1,11 +1,15 @@
-/** The workspace's questions: whether to save, and a file's name. */
+/** The workspace's questions: whether to save or to delete, and a file's name. */
+import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import { Button } from '../../components/button.tsx';
 import { Form } from '../../components/fields.tsx';
 
 function focusAtEnd(input: HTMLInputElement | null): void {
   input?.focus();
   input?.setSelectionRange(input.value.length, input.value.length);
 }
+
+const takeFocus = (button: HTMLButtonElement | null): void => button?.focus();
 
 const answerClass =
   'h-10 rounded-control border border-line2 bg-card px-3 text-small desktop:h-7 focus-visible:outline-2';
@@ -36,6 +40,23 @@ export function UnsavedPrompt({ onAnswer }: { onAnswer(answer: 'yes' | 'no' | 'c
       <button type="button" className={answerClass} onClick={() => onAnswer('cancel')}>
         Cancel
       </button>
+    </div>
+  );
+}
+
+/** The focus begins on Cancel, so that a key which is pressed once too often deletes nothing. */
+export function DeletePrompt({ file, onAnswer }: { file: string; onAnswer(deletes: boolean): void }): JSX.Element {
+  const question = t`Delete ${file}?`;
+  return (
+    <div
+      role="alertdialog"
+      aria-label={question}
+      className="flex flex-none items-center gap-2 bg-raise px-3 py-1.5"
+      onKeyDown={(event) => event.key === 'Escape' && onAnswer(false)}
+    >
+      <span className="min-w-0 flex-1 text-small font-[650] wrap-anywhere">{question}</span>
+      <Button data-destructive variant="danger" onClick={() => onAnswer(true)}>{t`Delete`}</Button>
+      <Button ref={takeFocus} variant="quiet" onClick={() => onAnswer(false)}>{t`Cancel`}</Button>
     </div>
   );
 }

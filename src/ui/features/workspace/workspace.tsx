@@ -68,7 +68,7 @@ export function Workspace({ isTab, panel, actions, browser }: WorkspaceProps): J
             onClick={() => showTab('terminal')}
           />
         )}
-        {!opened && <CloseButton aria-label={t`Close the editor`} onClick={close} />}
+        {!opened && <CloseButton size="small" aria-label={t`Close the editor`} onClick={close} />}
       </FileTabs>
       {browser}
       {showsBrowser ? null : file !== null && (hasRead || isListed || opened) ? (

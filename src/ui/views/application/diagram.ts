@@ -10,7 +10,7 @@ import type { EarlyCall } from '../../../protocol/early-call.ts';
 import type { InferredCall } from '../../../protocol/inferred-call.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { registriesLast } from '../../../stacks/clients/service-roles.ts';
+import { isSuppliedRegistry, registriesLast } from '../../../stacks/clients/service-roles.ts';
 import { earlyCallOn } from '../../state/early-calls.ts';
 import { matchingServices, termsOf } from '../../state/filter.ts';
 import { cutPeers } from '../shared/cut-off.ts';
@@ -129,8 +129,8 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
       rawStatus === 'ok' && (from?.running === 0 || to?.running === 0 || isAbandonedByNewTasks(connection, snapshot));
     return isStaleFailure || isStaleSuccess ? 'idle' : rawStatus;
   };
-  // Each published port gets a link from the clients.
-  for (const workload of shown)
+  // Each published port gets a link from the clients. The supplied registry serves only the nodes.
+  for (const workload of shown.filter((one) => !isSuppliedRegistry(one)))
     for (const { published: port, protocol } of workload.ports) {
       if (protocol === 'sctp') continue;
       const toPort = connections.find(

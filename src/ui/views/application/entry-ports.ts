@@ -1,6 +1,6 @@
 /** Finds the published ports to which the view's "Follow a request" buttons can send a request. */
 import { NOT_HTTP } from '../../../docker/behaviour/settings.ts';
-import { registriesLast } from '../../../stacks/clients/service-roles.ts';
+import { isSuppliedRegistry, registriesLast } from '../../../stacks/clients/service-roles.ts';
 import type { WorkloadInfo } from './workloads.ts';
 
 /** A published TCP port through which a request can enter the application. */
@@ -11,7 +11,8 @@ export interface EntryPort {
 }
 
 /** Lists the ports to offer. A database's port is offered only if there is no other, because the request is HTTP. */
-export function entryPortsOf(workloads: readonly WorkloadInfo[]): EntryPort[] {
+export function entryPortsOf(all: readonly WorkloadInfo[]): EntryPort[] {
+  const workloads = all.filter((one) => !isSuppliedRegistry(one));
   const mayBeHttp = ({ protocol, target }: WorkloadInfo['ports'][number]): boolean =>
     protocol === 'tcp' && !NOT_HTTP.has(target);
   const hasHttp = workloads.some(({ ports }) => ports.some(mayBeHttp));

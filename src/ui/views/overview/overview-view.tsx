@@ -1,7 +1,7 @@
 /**
  * The Overview: a sidebar, and a diagram ("picture") with one card per node, or a zoomable map for a large cluster. On
  * a narrow stage (the view's area), the sidebar's content is stacked below the diagram. A projector has
- * no sidebar: its services are above the stage (`sidebar/service-chips.tsx`).
+ * no sidebar: its services are above the stage (`sidebar/service-chips.tsx`). Beside the workspace, it folds away.
  */
 
 import { type JSX, type ReactNode, Suspense, useMemo } from 'react';
@@ -10,8 +10,9 @@ import { useHasLesson } from '../../state/activity/activity.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useIsProjected, useLayer } from '../../state/layers.ts';
+import { useCanFoldSidebar, useSidebar } from '../../state/sidebar.ts';
 import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
-import { useStage } from '../parts/columns/use-stage.ts';
+import { FOLDED_WIDTH, useStage } from '../parts/columns/use-stage.ts';
 import { CLIENTS_HEIGHT } from '../parts/sizes.ts';
 import { stripHeight } from '../shared/backends/strip-size.ts';
 import { useElementSize } from '../shared/element-size.ts';
@@ -19,12 +20,14 @@ import { useMeasure } from '../shared/measure.ts';
 import { ScrollCue } from '../shared/scroll-cue.tsx';
 import { ClusterDiagram } from './cluster-diagram.tsx';
 import { layoutOverview } from './layout/layout.ts';
+import { besideWorkspace } from './model/focused.ts';
 import { useOverviewModel } from './model/use-model.ts';
 import { ShownList, useWantedList } from './networks/open-backends.ts';
 import { ClientsBar } from './sidebar/clients-card.tsx';
 import { FileSheet } from './sidebar/file-sheet.tsx';
 import { AddMenu, ServicesBelow } from './sidebar/services-card.tsx';
 import { Sidebar } from './sidebar/sidebar.tsx';
+import { SidebarToggle } from './sidebar/sidebar-toggle.tsx';
 import { useSubject } from './use-subject.ts';
 
 const ClusterMap = lazyWithRetry(() => import('./map/cluster-map.tsx'));
@@ -43,7 +46,9 @@ export function Overview(): JSX.Element {
   const isProjected = useIsProjected();
   const [hasServices, hasClients] = [useLayer('services'), useLayer('clients')];
   const nodeCount = model === 'too large' ? Number.POSITIVE_INFINITY : (model?.nodes.length ?? 0);
-  const [root, stage] = useStage(nodeCount, isProjected);
+  const canFold = useCanFoldSidebar();
+  const isFolded = useSidebar(({ isUnfolded }) => canFold && !isUnfolded);
+  const [root, stage] = useStage(nodeCount, isProjected, isFolded);
   const { width, height, isStacked, barHeight, visibleHeight, keepsService, stickyHeight, fileWidth, zoom } = stage;
   const { width: pictureWidth, height: pictureHeight } = stage.picture;
   const { list: wantedList, isAsked } = useWantedList();
@@ -57,11 +62,12 @@ export function Overview(): JSX.Element {
       measure,
       clients: isStacked ? 'below' : 'left',
     } as const;
-    const layoutWithList = layoutOverview(model, { ...space, inset: listHeight }, subject.refs);
+    const shown = isFolded ? besideWorkspace(model) : model;
+    const layoutWithList = layoutOverview(shown, { ...space, inset: listHeight }, subject.refs);
     // Only a list that was asked for may make the picture scroll.
     const hasList = isAsked || listHeight === 0 || (layoutWithList !== null && layoutWithList.height <= pictureHeight);
-    return { layout: hasList ? layoutWithList : layoutOverview(model, space, subject.refs), hasList };
-  }, [model, width, pictureWidth, pictureHeight, isStacked, listHeight, isAsked, measure, subject.refs]);
+    return { layout: hasList ? layoutWithList : layoutOverview(shown, space, subject.refs), hasList };
+  }, [model, width, pictureWidth, pictureHeight, isStacked, isFolded, listHeight, isAsked, measure, subject.refs]);
   const list = hasList && width > 0 ? wantedList : null;
   const listInset = list ? listHeight * zoom : 0;
   const backends = list && (
@@ -109,7 +115,9 @@ export function Overview(): JSX.Element {
           <FileSheet />
         </div>
       )}
-      {!isStacked && <Sidebar {...sidebarWidth(width)} height={height} />}
+      {!isStacked && canFold && <SidebarToggle isFolded={isFolded} />}
+      {!isStacked && isFolded && <div className="flex-none" style={{ width: FOLDED_WIDTH }} />}
+      {!isStacked && !isFolded && <Sidebar {...sidebarWidth(width)} height={height} />}
       <div
         className={
           isStacked

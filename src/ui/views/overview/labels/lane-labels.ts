@@ -61,7 +61,7 @@ function titles(layout: Layout, measure: Measure): LabelRequest[] {
     return partitionSidesOf(layout).map(({ island, title }) => {
       return { kind: 'island', of: String(island), places: fittingBoxes(title, model.islands[island]!.titles) };
     });
-  const hasTitle = model.raft?.isLone === false && !layout.openLeader;
+  const hasTitle = model.raft?.isUnframed === false && !layout.openLeader;
   if (!hasTitle) return [];
   // A wording that stays within the band comes before a longer one.
   const band = isSideways ? null : raftBandOf(layout);

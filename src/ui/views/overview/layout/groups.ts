@@ -10,7 +10,7 @@ import type { Layout } from './layout.ts';
 export function raftBandOf(layout: Layout): Box | null {
   const { islands, zones, raft } = layout.model;
   const managers = [...layout.cards.values()].filter(({ node }) => node.isManager);
-  const hasBand = raft?.isLone === false && islands.length + zones.length === 0 && managers.length > 0;
+  const hasBand = raft?.isUnframed === false && islands.length + zones.length === 0 && managers.length > 0;
   if (!hasBand || layout.openLeader) return null;
   const box = swapIfSideways(layout, extendOverArcs(layout, boundingBox(managers)));
   return swapIfSideways(layout, { ...box, h: swapIfSideways(layout, managers[0]!.box).y + 40 });

@@ -9,6 +9,10 @@ export function focused(model: OverviewModel, { networks, port, managers }: Laye
   return managers ? withOnlyLinks(withNetworks, managers) : withNetworks;
 }
 
+/** Beside the workspace, the subject is the application, so the Raft group is framed only while something is wrong with it. */
+export const besideWorkspace = (model: OverviewModel): OverviewModel =>
+  model.raft?.isHealthy ? { ...model, raft: { ...model.raft, isUnframed: true } } : model;
+
 /** The ports belong to the ingress network, and the clients need both. */
 function withOnlyNetworks(model: OverviewModel, names: readonly string[], port: number | undefined): OverviewModel {
   const hasClients = model.layers.includes('clients');

@@ -21,8 +21,10 @@ export interface RaftModel {
   titles: string[];
   hasQuorum: boolean;
   links: RaftLink[];
-  /** A single manager leads, so there is no group to draw. */
-  isLone: boolean;
+  /** The group gets no band and no title, as when a single manager leads. */
+  isUnframed: boolean;
+  /** It has a leader and all its members. */
+  isHealthy?: boolean;
 }
 
 export function raftOf(snapshot: Snapshot): RaftModel | null {
@@ -30,13 +32,13 @@ export function raftOf(snapshot: Snapshot): RaftModel | null {
   const { quorum } = assess(snapshot);
   if (quorum.members.length === 0) {
     if (!hasNoRunningManager(snapshot)) return null;
-    return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], isLone: false };
+    return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], isUnframed: false };
   }
   // The managers do not tell the current state, so the snapshot's counts are outdated.
   if (stale) {
     const unknown = stale.cause === 'no-leader' ? t`Raft: no known leader` : t`Raft: state unknown`;
     const titles = [stale.cause === 'lost-quorum' && isIntroduced('quorum') ? t`Raft: quorum lost` : unknown];
-    return { titles, hasQuorum: false, links: [], isLone: false };
+    return { titles, hasQuorum: false, links: [], isUnframed: false };
   }
   const { total, needed, group, hasQuorum, term, leader, elected, staleLeader } = quorum;
   const hasLeader = leader !== null || elected !== null;
@@ -53,7 +55,14 @@ export function raftOf(snapshot: Snapshot): RaftModel | null {
   else if (total === 1)
     titles = [...(hidesTerm ? [] : [t`Raft: 1 of 1 manager, term ${term}`]), t`Raft: 1 of 1 manager`];
   else titles.push(t`Raft: ${up} of ${total} managers`);
-  return { titles, hasQuorum, links: raftLinks(snapshot), isLone: total === 1 && hasQuorum && hasLeader };
+  const isHealthy = hasQuorum && hasLeader && up === total;
+  return {
+    titles,
+    hasQuorum,
+    links: raftLinks(snapshot),
+    isUnframed: total === 1 && hasQuorum && hasLeader,
+    isHealthy,
+  };
 }
 
 /** Returns simpler titles for a student who has not yet learned the term quorum, and perhaps not Raft either. */

@@ -43,9 +43,18 @@ const UNZOOMED_SIZE = { width: 1200, height: 420 } as const;
 /** A lesson also keeps the first service in sight under a stacked picture. */
 const SERVICE_HEIGHT = { phone: 58, desktop: 38 } as const;
 const FILE_WIDTH = 172;
+/** The margin that a folded sidebar leaves, so that the picture begins under the caption. */
+export const FOLDED_WIDTH = 12;
 
-/** Returns a ref for the view's root, and its division for a picture of `nodeCount` nodes. `isBare`: it gets it all. */
-export function useStage(nodeCount: number, isBare = false): [RefObject<HTMLDivElement | null>, StageSplit] {
+/**
+ * Returns a ref for the view's root, and its division for a picture of `nodeCount` nodes. `isBare`: it gets it all.
+ * `isFolded`: it gets the sidebar's width.
+ */
+export function useStage(
+  nodeCount: number,
+  isBare = false,
+  isFolded = false,
+): [RefObject<HTMLDivElement | null>, StageSplit] {
   // The border box includes the scrollbar, so a scrollbar that appears does not change the layout.
   const [root, { width, height: rounded }] = useElementSize<HTMLDivElement>('border');
   // Sizes are rounded; one pixel less keeps a fraction from causing a scrollbar.
@@ -70,7 +79,7 @@ export function useStage(nodeCount: number, isBare = false): [RefObject<HTMLDivE
   const keepsService = isStacked && !isBare && hasLesson && !hidesScaleButtons;
   const stickyHeight = barHeight + (keepsService ? serviceHeight : 0);
   const fileWidth = showsStackFile ? FILE_WIDTH : 0;
-  const sidebar = isStacked ? 0 : fileWidth + sidebarWidth(width).width;
+  const sidebar = isStacked ? 0 : fileWidth + (isFolded ? FOLDED_WIDTH : sidebarWidth(width).width);
   const largestZoom = Math.min((width - sidebar) / UNZOOMED_SIZE.width, visibleHeight / UNZOOMED_SIZE.height);
   const zoom = Math.max(1, Math.floor(4 * largestZoom) / 4);
   const picture = { width: Math.floor((width - sidebar) / zoom), height: Math.floor(visibleHeight / zoom) };

@@ -39,11 +39,12 @@ type Unplaced = Omit<PlacedPort, keyof Point>;
  * in ":80 +2". `dialledPorts` are those of the shown request, which come first and so merge last.
  */
 export function placePorts(
-  { ports, hostPorts, lackingPorts = [], dialledPorts = [] }: WiredNode,
+  { ports, hostPorts, lackingPorts = [], dialledPorts = [], unlabelledPorts = [] }: WiredNode,
   card: Box,
   isSideways: boolean,
 ): PlacedPort[] {
-  const all = [...new Set([...dialledPorts, ...ports, ...lackingPorts])];
+  const labelled = [...ports, ...lackingPorts].filter((port) => !unlabelledPorts.includes(port));
+  const all = [...new Set([...dialledPorts, ...labelled])];
   const modeOf = (port: number): PlacedPort['mode'] =>
     hostPorts.includes(port) ? 'host' : ports.includes(port) ? 'ingress' : 'unpublished';
   const maxWidth = isSideways ? PORT_STRIP - 4 : card.w;

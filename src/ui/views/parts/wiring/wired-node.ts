@@ -4,6 +4,7 @@ import { isOutOfContact } from '../../../../diagnosis/assessment/assess.ts';
 import { hostFacts } from '../../../../diagnosis/assessment/known.ts';
 import { isRegistryImage } from '../../../../images/kinds/image-kind.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
+import { isSuppliedRegistry } from '../../../../stacks/clients/service-roles.ts';
 import { openHostPorts } from '../../../state/host-ports.ts';
 import { machineNamed, nodeOfMachine, nodeWithId } from '../../../state/rows.ts';
 import { isOffOverlay } from '../../shared/node-problems.ts';
@@ -19,6 +20,8 @@ interface Ports {
   hostPorts: number[];
   /** The swarm publishes these, but this node, which cannot reach a leader, has no load balancer for them. */
   lackingPorts: number[];
+  /** Those of the supplied registry, which get a label only while the shown request connects to them. */
+  unlabelledPorts?: number[];
 }
 
 export interface WiredNode extends ColumnNode, Ports {
@@ -97,5 +100,8 @@ function portsOf(machine: MachineView, snapshot: Snapshot): Ports {
   const sorted = [...ports].sort((a, b) => Number(ofRegistry.has(a)) - Number(ofRegistry.has(b)) || a - b);
   const hostPorts = sorted.filter((port) => !meshPorts.some(({ published }) => published === port));
   const lacking = swarmPorts.map(({ published }) => published).filter((port) => port > 0 && !ports.has(port));
-  return { ports: sorted, hostPorts, lackingPorts: [...new Set(lacking)] };
+  const unlabelledPorts = services
+    .filter(isSuppliedRegistry)
+    .flatMap(({ ports }) => ports.map(({ published }) => published));
+  return { ports: sorted, hostPorts, lackingPorts: [...new Set(lacking)], unlabelledPorts };
 }

@@ -2,6 +2,7 @@
 import { hasNoRunningManager } from '../../../../diagnosis/assessment/quorum.ts';
 import type { NetworkView } from '../../../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../../../protocol/snapshot.ts';
+import { registriesLast } from '../../../../stacks/clients/service-roles.ts';
 
 export interface PublishedPort {
   port: number;
@@ -14,7 +15,7 @@ export interface PublishedPort {
 /** The TCP ports that a request can be sent to. */
 export function publishedPorts(snapshot: Snapshot, services: readonly ServiceView[]): PublishedPort[] {
   const { network } = snapshot;
-  const ofServices = services.flatMap((service) =>
+  const ofServices = registriesLast(services).flatMap((service) =>
     service.ports
       .filter(({ protocol, published }) => protocol === 'tcp' && published > 0)
       .map(({ published, mode }) => ({ port: published, mode, service, name: service.name })),

@@ -50,7 +50,7 @@ export default function ToolsMenu(): JSX.Element | null {
         placement="bottom end"
         // On a phone it stands among the caption's controls, and gives way to a lesson's text as they do. If the step
         // has no caption, it takes a row of its own.
-        className="absolute top-0 right-3.5 z-10 phone:-top-12 phone:right-auto phone:left-2 phone:order-first phone:self-start phone:in-data-reading:hidden phone:in-data-[hidden~=caption]:static phone:in-data-[hidden~=tools]:hidden"
+        className="absolute top-0 right-3.5 z-10 phone:-top-12 phone:[[data-promises]~*_&]:-top-24 phone:right-auto phone:left-2 phone:order-first phone:self-start phone:in-data-reading:hidden phone:in-data-[hidden~=caption]:static phone:in-data-[hidden~=tools]:hidden"
         sections={() => [
           ...toolSections(),
           { items: layerItems(() => setShowsLayers(true)) },

@@ -1,0 +1,105 @@
+/** The workspace's files and their menus, and the picture beside it. */
+import type { Page } from '@playwright/test';
+import { seriousFindings } from '../support/axe.ts';
+import { button, expect, test, type WarmPage } from './warm-page.ts';
+
+const textOf = (page: Page) => page.locator('.cm-content');
+
+const tabs = (page: Page) => page.getByRole('tablist', { name: 'Files' }).getByRole('tab');
+
+const frontTab = (page: Page) => tabs(page).and(page.locator('[aria-selected=true]'));
+
+const printed = async (swarm: WarmPage, command: string) => (await swarm.run('node1', command)).screen;
+
+async function showStarter(swarm: WarmPage): Promise<void> {
+  await swarm.show({ start: 'my-app' });
+  await expect(textOf(swarm.page)).toContainText('services:');
+}
+
+async function choose(page: Page, item: string): Promise<void> {
+  await button(page, 'File menu').click();
+  await page.getByRole('menuitem', { name: item }).click();
+}
+
+test('Services and Clients are folded until asked for, and the registry has no port label', async ({ swarm, page }) => {
+  await showStarter(swarm);
+  const cards = page.getByRole('region', { name: /^(Services|Clients)$/ });
+  await expect(button(page, 'Kill node5')).toBeVisible();
+  await expect(cards).toHaveCount(0);
+  await expect(page.locator('[data-ports]')).toHaveCount(0);
+  await button(page, 'Services and clients').click();
+  await expect(cards).toHaveCount(2);
+  await button(page, 'Services and clients').click();
+  await expect(cards).toHaveCount(0);
+  await button(page, 'Close the editor').click();
+  await expect(cards).toHaveCount(2);
+});
+
+test('a new empty file stays, and its unsaved text outlasts Rename and Delete', async ({ swarm, page }) => {
+  await showStarter(swarm);
+  await button(page, 'New file').click();
+  await page.keyboard.type('a.js\n');
+  await expect(page.getByRole('textbox', { name: /^a\.js on node1/ })).toBeFocused();
+  expect(await printed(swarm, 'wc -c < ~/notes/a.js')).toBe('0');
+  await page.keyboard.type('draft');
+
+  await choose(page, 'Rename…');
+  await page.getByLabel('New name').fill('app.js');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('File exists')).toBeVisible();
+  await choose(page, 'Rename…');
+  await expect(page.getByLabel('New name')).toBeFocused();
+  await page.getByLabel('New name').fill('src/b.js');
+  await page.keyboard.press('Enter');
+  await expect(frontTab(page)).toHaveText('b.js');
+  await expect(textOf(page)).toHaveText('draft');
+
+  await choose(page, 'Delete…');
+  await expect(button(page, 'Cancel')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await choose(page, 'Delete…');
+  await button(page, 'Delete').click();
+  await expect(page.getByText('Deleted src/b.js.')).toBeVisible();
+  expect(await printed(swarm, 'find ~/notes -name "[ab].js"')).toBe('');
+  await choose(page, 'Restore src/b.js');
+  await expect(textOf(page)).toHaveText('draft');
+  await button(page, 'Save').click();
+  await expect(page.getByText('Saved on node1')).toBeVisible();
+  expect(await printed(swarm, 'cat ~/notes/src/b.js')).toBe('draft');
+});
+
+test('of 60 files, those that fit are tabs, and the menu has all by folder', async ({ swarm, page }) => {
+  await showStarter(swarm);
+  await printed(
+    swarm,
+    'for n in $(seq 56); do mkdir -p ~/notes/src/$((n % 7)); echo $n > ~/notes/src/$((n % 7))/$n.js; done',
+  );
+  await expect(button(page, /^All files/)).toHaveText('60');
+  await button(page, /^All files/).click();
+  await page.getByRole('menuitem', { name: 'src/6/' }).click();
+  await page.getByRole('menuitem', { name: '55.js' }).click();
+  await expect(textOf(page)).toHaveText('55');
+  await expect(frontTab(page)).toHaveText('55.js');
+  for (const tab of await tabs(page).all()) await expect(tab).toBeInViewport({ ratio: 0.99 });
+  expect(await seriousFindings(swarm, '[data-editor]')).toEqual([]);
+});
+
+test('with its host off, Build and deploy says so, and offers to power it on', async ({ swarm, page }) => {
+  await showStarter(swarm);
+  const note = page.getByText('node1 is powered off, so it cannot build and deploy.');
+  await swarm.fault('power-off', 'node1');
+  await button(page, 'Build and deploy').click();
+  await expect(note).toBeVisible();
+  await page.locator('[data-editor]').getByRole('button', { name: 'Power on node1' }).click();
+  await expect(note).toHaveCount(0);
+});
+
+test('on a phone, the promises take one row', async ({ swarm, page }) => {
+  await showStarter(swarm);
+  await printed(swarm, "echo 'services: {web: {image: nginx}}' > web.yml && docker stack deploy -d -c web.yml web");
+  await swarm.resize({ width: 390, height: 844 });
+  const promises = page.getByRole('list', { name: 'Promises' });
+  await expect(promises.getByRole('button')).toHaveCount(5);
+  await expect.poll(async () => (await promises.boundingBox())?.height).toBeLessThan(2 * 44);
+  for (const promise of await promises.getByRole('button').all()) await expect(promise).toBeInViewport({ ratio: 0.99 });
+});
