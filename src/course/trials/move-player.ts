@@ -136,8 +136,13 @@ export class MovePlayer<Simulation extends World = World> {
       isOver = true;
     });
     const watching = async (): Promise<void> => {
+      let [seenAt, seenEvent] = [Number.NEGATIVE_INFINITY, 0];
       while (!isOver) {
         await platform.turn();
+        // A command that polls takes several turns for each request, most of which change nothing.
+        const { now, lastEventId } = this.world;
+        if (!isOver && lastEventId === seenEvent && now - seenAt < SNAPSHOT_INTERVAL) continue;
+        [seenAt, seenEvent] = [now, lastEventId];
         this.observe();
       }
     };
