@@ -4,7 +4,8 @@ import { solutionOf } from '../../course/format/lesson.ts';
 import { BareProfile } from '../fixtures/worker/bare-profile.ts';
 import { BareTab } from '../fixtures/worker/bare-tab.ts';
 
-const FRAME_MS = 17;
+/** The longest frame in which the worker still plays in full. Stories change at their events, whatever the frame rate. */
+const FRAME_MS = 100;
 /** A student reads for this long before each action, and before going on. */
 const READING_SECONDS = 2;
 const LONGEST_WAIT_SECONDS = 300;
@@ -50,7 +51,7 @@ export class PacedLesson extends BareTab {
         throw new Error(`${this.page.shown().step?.title}: waited in vain until ${what}`);
       vi.advanceTimersByTime(FRAME_MS);
       await this.idle();
-      if (frame % 60 === 0) {
+      if (frame % 10 === 0) {
         await vi.dynamicImportSettled();
         this.page.continueStory();
       }

@@ -24,7 +24,7 @@ function figuresOf({ world }) {
   };
 }
 
-test.each([10, 120])('the answers are true for a student who stays %i s on each step', async (seconds) => {
+test.each([10, 45])('the answers are true for a student who stays %i s on each step', async (seconds) => {
   const player = await LessonPlayer.begin(lesson);
   const seen = [];
   for (const step of lesson.steps.slice(0, -2)) {

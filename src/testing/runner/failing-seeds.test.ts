@@ -32,7 +32,7 @@ function commandAt(seconds: number, command: Command): Step {
 describe('a regression script violates no invariant', () => {
   it.each(readdirSync(folder))('%s', (name) => {
     const { options, steps } = readScript(name);
-    expect(simulate({ ...options, setPieces: true, skipsLongWaits: true }, steps).violation).toBeNull();
+    expect(simulate({ setPieces: true, skipsLongWaits: true, ...options }, steps).violation).toBeNull();
   });
 });
 
