@@ -14,6 +14,7 @@ import { lessonFiles } from './src/tooling/plugins/lesson-files.ts';
 import { noticesFile } from './src/tooling/plugins/notices-file.ts';
 import { offline } from './src/tooling/plugins/offline.ts';
 import { onDemand } from './src/tooling/plugins/on-demand.ts';
+import { pageRuntime } from './src/tooling/plugins/page-runtime.ts';
 import { translations } from './src/tooling/site/build-page.mjs';
 import { activityChunks, chunkOf, initialChunks } from './src/tooling/site/chunks.mjs';
 import { createCodeParts } from './src/tooling/site/code-parts.mjs';
@@ -48,6 +49,7 @@ const single = {
     firstSnapshot(sourcePlugins),
     ariaLocales,
     inlineWorker,
+    pageRuntime([]),
     inlinePassages(language ?? 'en'),
     react(),
     tailwindcss(),
@@ -76,6 +78,7 @@ const folder = {
     ...sourcePlugins(),
     firstSnapshot(sourcePlugins),
     lessonFiles(language ?? 'en', messages),
+    pageRuntime([notices.collect]),
     ariaLocales,
     react(),
     tailwindcss(),

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page } from '@playwright/test';
 import { seriousFindings } from '../support/axe.ts';
+import { expectSoon, framedPage, openScriptedPage } from '../support/own-page.ts';
 import {
   BUILD,
   type Release,
@@ -106,6 +107,9 @@ test('after one visit, the page resumes without its host, and its search and man
   await page.evaluate(() => window.swarmscope.ready);
   expect((await swarm.snapshot()).services.map(({ name }) => name)).toContain('api');
   expect((await swarm.run('node1', 'docker run -q --rm node:26-alpine node -p 6*7')).stdout).toBe('42\n');
+  await openScriptedPage(swarm);
+  await page.getByRole('button', { name: 'Run scripts' }).click();
+  await expectSoon(swarm, framedPage(swarm).locator('p'), '42');
   await page.getByRole('button', { name: 'Search', exact: true }).click();
   await page.getByRole('combobox').fill('what is mtls');
   await expect(page.getByRole('option').first()).toContainText('both sides prove their identity');
@@ -171,6 +175,9 @@ test('the single-file build works from disk', async ({ swarm }) => {
   expect((await swarm.snapshot()).tasks.filter(({ state }) => state === 'running').length).toBe(1);
   expect((await swarm.run('node1', 'docker service inspect api | jq -r .[0].Spec.Name')).screen).toContain('api');
   expect((await swarm.run('node1', 'docker run -q --rm node:26-alpine node -p 6*7')).stdout).toBe('42\n');
+  await openScriptedPage(swarm);
+  await expect(page.getByLabel('Browser window')).toContainText(/Scripts do not run in the single file.*Loading/);
+  await swarm.browserButton.click();
   await page.getByRole('tab', { name: /Raft/ }).click();
   await page.getByRole('button', { name: 'Search', exact: true }).click();
   await page.getByRole('combobox').fill('mtls');

@@ -198,7 +198,7 @@ export const CALLS = {
         firstAddressOnly: v.optional(flag),
       }),
     ),
-  }).answers<{ result: CallResult | null }>(),
+  }).answers<{ result: CallResult | null; sentAt: Micros }>(),
   'load-start': call({
     order: typed<LoadOrder>(
       v.looseObject({

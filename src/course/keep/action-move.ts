@@ -1,5 +1,7 @@
 /** Writes a teacher's action as a lesson's move. */
+
 import { quoteForReading, quoteForTrace } from '../../lib/text/quoting.ts';
+import { destinationOf, isPreflight } from '../../protocol/browser-request.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { writeFault } from '../../protocol/fault-syntax.ts';
 import type { Fault } from '../../protocol/faults.ts';
@@ -149,22 +151,29 @@ function writeInput(input: RecordedInput, world: World): Partial<Written> {
   }
 }
 
+/** curl's own type for a body. */
+const FORM_TYPE = 'application/x-www-form-urlencoded';
+
 /** A request from outside is the Browser's, or that of a view's button. A lesson can post a form only with `curl`. */
 function writeVisit(
   { host, port }: { host: string; port: number },
   request: CallRequest,
   world: World,
 ): Partial<Written> {
-  if (request.protocol !== 'http') return {};
+  if (request.protocol !== 'http' || isPreflight(request)) return {};
   const { method, path, headers, body } = request;
   const url = `http://${host}${port === 80 ? '' : `:${port}`}${path}`;
-  const isPage = headers.Accept?.startsWith('text/html');
+  const isPage = (destinationOf(request) ?? 'document') === 'document' && headers.Accept?.startsWith('text/html');
   if (method === 'GET') {
     if (isPage) return { url };
+    // The page fetches its files and data again when the lesson opens it.
+    if (destinationOf(request) !== null) return {};
     return headers.Accept === '*/*' && isMove(`request ${host}:${port}`) ? { move: `request ${host}:${port}` } : {};
   }
   const from = world.snapshot().machines.find(({ power, cable }) => power && cable)?.name ?? host;
   const verb = method === 'POST' ? '' : ` -X ${quoteForTrace(method)}`;
-  const move = `${from}: curl -s -o /dev/null${verb} -d ${quoteForTrace(body)} ${quoteForTrace(url)}`;
+  const type = headers['Content-Type'] ?? FORM_TYPE;
+  const typeFlag = type === FORM_TYPE ? '' : ` -H ${quoteForTrace(`Content-Type: ${type}`)}`;
+  const move = `${from}: curl -s -o /dev/null${verb}${typeFlag} -d ${quoteForTrace(body)} ${quoteForTrace(url)}`;
   return { move, ...(isPage && { url }) };
 }

@@ -78,6 +78,7 @@ export const EVENT_ATTRIBUTES = setOf('name image container execID driver type e
 /** A client writes these headers itself. */
 export const CLIENT_HEADERS = setOf(`
   accept accept-encoding accept-language cache-control connection content-length content-type host upgrade user-agent size
+  access-control-request-headers access-control-request-method origin sec-fetch-dest
 `);
 
 export const LOGIN_HEADER = /^(authorization|cookie|x-registry-(auth|config))$/i;

@@ -14,7 +14,7 @@ export const offline: Plugin = {
     order: 'post',
     handler(_, bundle) {
       const built = Object.keys(bundle).filter((name) => name !== 'index.html' && name !== PREVIEW_FILE);
-      const copied = ['favicon.svg', 'manifest.webmanifest'];
+      const copied = ['favicon.svg', 'manifest.webmanifest', 'page-frame.html'];
       const needed = [...copied, ...built].map((name) => `./${name}`);
       // The search's passages are added to the site after this build.
       this.emitFile({

@@ -19,6 +19,7 @@ import { isFollowing } from '../state/followed.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { startLayers } from '../state/layers.ts';
 import { forgetEditors, startEditors } from '../state/open-editors.ts';
+import { watchScriptSources } from '../state/page-scripts.ts';
 import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
 import { parameterIn } from '../state/requested-session.ts';
 import { forgetTerminals, startTerminals } from '../state/terminal-sessions.ts';
@@ -56,6 +57,7 @@ export function startPage(): void {
   lowerDockWhileFollowing();
   lowerTerminalForViewsAndTools();
   startEditors();
+  watchScriptSources();
   startPreviews();
   onNewSession((state) => {
     setWallClock(!hasCapability('virtualTime') && state.snapshot ? state.snapshot.epochMs : null);

@@ -2,6 +2,7 @@
  * Sends client traffic into the simulated network: the Browser's requests, which may hold their connection open, and
  * load generators. Each request has a channel that delivers pushed data and the end of the connection.
  */
+import type { Micros } from '../../protocol/events.ts';
 import type { CallResult, ConnectCall, LoadOrder } from '../../protocol/network-call.ts';
 import { call, onMessage, send } from './worker-client.ts';
 
@@ -18,6 +19,8 @@ let lastChannel = 0;
 export interface OpenRequest {
   /** Resolves to null if the request was aborted. */
   result: Promise<CallResult | null>;
+  /** Resolves, with the result, to the virtual time at which it was sent. */
+  sentAt(): Promise<Micros>;
   close(): void;
   /** Sends another request, on a new connection if this one has ended. The returned object replaces this one. */
   send(connect: ConnectCall): OpenRequest;
@@ -38,6 +41,7 @@ function requestOn(channel: number, connect: ConnectCall, listener?: ChannelList
   });
   return {
     result: asked.then(({ result }) => result),
+    sentAt: async () => (await asked).sentAt,
     close: () => {
       listeners.delete(channel);
       send({ type: 'channel-close', channel });

@@ -3,8 +3,10 @@
  * paused, an input advances it only as far as it needs. During a comparison (two clusters on one clock), all but the
  * requests are mirrored to the other side.
  */
+
 import { t } from '@lingui/core/macro';
 import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
+import { isPreflight } from '../../protocol/browser-request.ts';
 import type { ButtonRequest } from '../../protocol/buttons.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Micros } from '../../protocol/events.ts';
@@ -207,7 +209,7 @@ export class SessionInputs {
     const loaded = this.#loaded;
     if (!network) throw new CallError(t`no cluster has been loaded yet`);
     const { method, path } = connect.request;
-    if (!isRead({ method })) this.#announce({ kind: 'request', method, path });
+    if (!isRead({ method }) && !isPreflight(connect.request)) this.#announce({ kind: 'request', method, path });
     // A page that the Browser loads must not disturb a lecture's recording, in which time may stand still.
     const isOnCopy = loaded.lecture?.hasLeft === false && 'User-Agent' in connect.request.headers;
     if (!isOnCopy) loaded.lecture?.leave();

@@ -350,7 +350,10 @@ export class Session {
     button: (call) => this.#inputs.pressButton(call),
     request: async ({ host, request }) => ({ response: await this.#inputs.request(host, request) }),
     fault: (call) => ({ result: this.#inputs.fault(call) }),
-    browse: async ({ channel, connect }, page) => ({ result: await this.#inputs.browse(page, channel, connect) }),
+    browse: async ({ channel, connect }, page) => {
+      const result = this.#inputs.browse(page, channel, connect);
+      return { sentAt: this.now, result: await result };
+    },
     'load-start': (call) => ({ id: this.#inputs.startLoad(call) }),
     'load-stop': ({ id, continues }) => this.#inputs.stopLoad(id, continues),
     editor: ({ editor, question }) => ({ answer: this.#loaded.editors.answer(editor, question) }),

@@ -6,7 +6,7 @@ import { routesAt } from '../../../diagnosis/requests/proxy-routes.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import { sendFromOutside } from '../../../ui/actions/follow-request.ts';
 import { useBrowser } from '../../../ui/features/terminal/browser/browser-state.ts';
-import { forgetConnections } from '../../../ui/features/terminal/browser/keep-alive.ts';
+import { forgetConnections } from '../../../ui/features/terminal/browser/network/keep-alive.ts';
 import { followedAt } from '../../../ui/state/followed.ts';
 import { call, connectWorker } from '../../../ui/state/worker-client.ts';
 import { stepCaption } from '../../../ui/views/shared/request/step-caption.ts';

@@ -10,6 +10,7 @@ import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { applyRequestedView } from '../../actions/requested-view.ts';
 import type { ReadFiles } from '../../components/read-files.ts';
 import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
+import { allowPageScripts } from '../../state/page-scripts.ts';
 import { servedSession } from '../../state/server-connection.ts';
 import { noteLinkedStack } from '../../state/sharing-choice.ts';
 import type { Choices } from './assumption-list.tsx';
@@ -98,7 +99,10 @@ async function planImport(signal: AbortSignal): Promise<ImportPlan> {
 }
 
 async function openImport(plan: ImportPlan, seenNotes: readonly string[] | null): Promise<void> {
-  await openPlan(plan, seenNotes, get().source?.host);
+  const host = get().source?.host;
+  await openPlan(plan, seenNotes, host);
+  // The user has chosen these files, unless they were fetched.
+  if (host === undefined) allowPageScripts();
   closeDialog();
 }
 

@@ -39,6 +39,7 @@ export function FileTabs({ children }: { children: ReactNode }): JSX.Element {
   const unsaved = useWorkspace(useShallow(unsavedFiles));
   const failing = useWorkspace(useShallow(failingFiles));
   const file = useWorkspace((state) => state.file);
+  const showsBrowser = useWorkspace((state) => state.showsBrowser);
   const hasFolders = useCapability('shells');
   const isInProgram = useDocumentInFront() !== undefined;
   const [prompt, setPrompt] = usePrompt();
@@ -73,7 +74,7 @@ export function FileTabs({ children }: { children: ReactNode }): JSX.Element {
               onChange={(id, isClick) => chooseFile(decodeURIComponent(id), isClick && !isPhoneNow() ? {} : null)}
               controls={FILE_PANEL_ID}
               size="plain"
-              className="min-w-0 overflow-x-auto [scrollbar-width:none]"
+              className={`min-w-0 overflow-x-auto [scrollbar-width:none] ${showsBrowser ? BEHIND_BROWSER : ''}`}
             />
           )}
           {shown.length < names.length && (
@@ -117,6 +118,8 @@ export function FileTabs({ children }: { children: ReactNode }): JSX.Element {
   );
 }
 
+/** The Browser is in front, so no file looks chosen. */
+const BEHIND_BROWSER = '*:aria-selected:bg-transparent! *:text-t2! *:[-webkit-text-stroke:0]!';
 const UNSAVED_DOT = 'ml-1.5 inline-block size-1.5 rounded-full bg-current align-middle';
 
 /** A question about a file ends when another comes to the front, so that its answer cannot hit the wrong one. */

@@ -37,7 +37,8 @@ async function fetchFile(name: string): Promise<Uint8Array> {
     const response = await fetch(name, { cache: 'no-cache' });
     // Some hosts answer every unknown address with the page.
     const isPage = response.headers.get('Content-Type')?.includes('text/html') ?? false;
-    if (!response.ok || (isPage && name !== './')) throw new Error(`HTTP ${response.status}`);
+    if (!response.ok || (isPage && name !== './' && !name.endsWith('.html')))
+      throw new Error(`HTTP ${response.status}`);
     return new Uint8Array(await response.arrayBuffer());
   } catch (cause) {
     throw new Error(failure, { cause });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { headerOf } from '../../../../lib/header-of.ts';
-import { formatUrl, parseCookie, parseUrl, resolveLink } from './address.ts';
+import { formatUrl, parseUrl, resolveLink } from './address.ts';
 
 describe('an address', () => {
   test.each([
@@ -36,8 +36,6 @@ describe('a link on http://node1:5000/shop/', () => {
   );
 });
 
-test('cookies and headers', () => {
-  expect(parseCookie('voter_id=ab12; Path=/')).toEqual(['voter_id', 'ab12']);
-  expect(parseCookie('nothing')).toBeNull();
+test('the name of a header ignores case', () => {
   expect(headerOf({ 'content-TYPE': 'text/html' }, 'content-type')).toBe('text/html');
 });

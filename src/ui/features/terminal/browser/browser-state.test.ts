@@ -92,7 +92,7 @@ describe('a request', () => {
   it('follows redirects with GET, and shows the final address', async () => {
     link.answer = ({ request: { path } }) =>
       path === '/' ? page('', 302, { Location: '/install?x=1' }) : page('here');
-    browser().visit({ host: 'node1', port: 8080, path: '/' }, { method: 'POST', body: 'a=b' });
+    browser().visit({ host: 'node1', port: 8080, path: '/' }, { body: 'a=b' });
     await settled();
     expect(link.asked.map(({ request }) => `${request.method} ${request.path} ${request.body}`)).toEqual([
       'POST / a=b',

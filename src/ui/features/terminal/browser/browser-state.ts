@@ -1,31 +1,32 @@
-/** The store of the simulated Browser tab: address, history, cookies, the page and its connection for live updates. */
+/** The store of the simulated Browser tab: address, history, the page and its connection for live updates. */
 
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
-import { headerOf } from '../../../../lib/header-of.ts';
 import { parseJson } from '../../../../lib/parse-json.ts';
-import type { Micros } from '../../../../protocol/events.ts';
-import type { CallResult, ConnectCall } from '../../../../protocol/network-call.ts';
 import { type OpenRequest, openRequest } from '../../../state/client-requests.ts';
 import { onNewSession, useCluster } from '../../../state/cluster-store.ts';
 import { isFollowing } from '../../../state/followed.ts';
 import { clearRequestedPage, useRequestedPage } from '../../../state/requested-page.ts';
-import { formatUrl, type HttpUrl, parseCookie, parseUrl, resolveLink } from './address.ts';
-import { closeConnection, forgetConnections, type PageRequest, sendWithKeepAlive } from './keep-alive.ts';
+import { formatUrl, type HttpUrl, parseUrl } from './address.ts';
+import {
+  type BrowserRequest,
+  browserFetch,
+  callOf,
+  cookies,
+  type FormPost,
+  navigationTo,
+  simulatedUrl,
+  targetOf,
+} from './network/browser-fetch.ts';
+import { type Answered, closeConnections, forgetConnections } from './network/keep-alive.ts';
+import { clearPageLog } from './page-log.ts';
 import { suggestedUrl } from './published.ts';
 
-/** The submission of a form, or null for a plain GET. */
-type FormPost = { method: 'POST'; body: string } | null;
-
-/** The result of the last request. `number` distinguishes one load of a page from the next. */
-export interface ShownPage {
+/** The result of the last navigation. With `isReused`, its redirects too came over connections that were open already. */
+export interface ShownPage extends Answered {
+  /** Distinguishes one load of a page from the next. */
   number: number;
   url: HttpUrl;
-  result: CallResult;
-  /** A virtual time at or before the one at which the request was sent. */
-  sentAt: Micros;
-  /** The page and any redirects before it came over a connection that was open already. */
-  isReused: boolean;
 }
 
 /** The values pushed over the page's open connection, by field. */
@@ -47,9 +48,6 @@ interface BrowserData {
   live: LiveUpdates | null;
 }
 
-/** Roughly a real browser's timeout, in virtual time. */
-const TIMEOUT_MS = 60_000;
-const MAX_REDIRECTS = 10;
 /** After a held connection is lost, the page tries again after this much real time. */
 const RECONNECT_MS = 1000;
 /** Every attempt is recorded in the session, so the page retries more slowly after this many failures. */
@@ -57,9 +55,9 @@ const QUICK_RECONNECTS = 120;
 const SLOW_RECONNECT_MS = 30_000;
 
 let pageCount = 0;
-let activeRequest: PageRequest | null = null;
-/** Cookies are stored by host and shared between its ports, as in real browsers. */
-const cookies = new Map<string, Map<string, string>>();
+let navigation = new AbortController();
+/** The number of the page that each address of the history belongs to. */
+const pageNumbers = new WeakMap<HttpUrl, number>();
 
 const EMPTY_STATE = { page: null, loading: null, problem: '', back: [], forward: [], live: null };
 
@@ -73,42 +71,44 @@ const actions = {
     else set({ address, problem: t`That is not a valid address. Enter a node and a port, such as ${example}.` });
   },
   visit(url: HttpUrl, post: FormPost = null): void {
-    const { page, back, forward } = get();
-    // Visiting another address clears the forward history; reloading does not.
-    const isNewAddress = page !== null && formatUrl(page.url) !== formatUrl(url);
-    void load(url, post, isNewAddress ? { back: [...back, page.url], forward: [] } : { back, forward });
+    void load(navigationTo(url, null, post), historyAt(url, false));
   },
-  /** Follows a link or submits a form of the current page. */
-  followLink(link: string, post: FormPost = null): void {
-    const { page, visit } = get();
-    const url = page && resolveLink(page.url, link);
-    if (url) visit(url, post);
-    else set({ problem: t`${link} is outside the simulated network.` });
+  /** Follows a link or submits a form of the current page. With `replaces`, Back skips that page. */
+  followLink(link: string, post: FormPost = null, replaces = false): void {
+    const { page } = get();
+    const url = page && simulatedUrl(page.url, link);
+    if (url) void load(navigationTo(url, page.url, post), historyAt(url, replaces));
+  },
+  /** Gives the current page another address, as `history.pushState` does. */
+  moveWithinPage(url: HttpUrl, replaces: boolean): void {
+    const { page } = get();
+    if (!page) return;
+    set(historyAt(url, replaces));
+    showPage({ ...page, url });
   },
   goBack(): void {
     const { back, forward, page } = get();
     const url = back.at(-1);
-    if (url) void load(url, null, { back: back.slice(0, -1), forward: page ? [page.url, ...forward] : forward });
+    if (url) revisit(url, { back: back.slice(0, -1), forward: page ? [page.url, ...forward] : forward });
   },
   goForward(): void {
     const { back, forward, page } = get();
     const [url, ...rest] = forward;
-    if (url) void load(url, null, { back: page ? [...back, page.url] : back, forward: rest });
+    if (url) revisit(url, { back: page ? [...back, page.url] : back, forward: rest });
   },
   reload(): void {
     const { page, back, forward, go } = get();
-    if (page) void load(page.url, null, { back, forward });
+    if (page) void load(navigationTo(page.url, null), { back, forward });
     else go();
   },
   /** Reloads the page on a new connection, for which the load balancer picks a task again. */
   reconnect(): void {
     const { page, reload } = get();
-    if (page) closeConnection(page.url);
+    if (page) closeConnections(targetOf(page.url));
     reload();
   },
   stop(): void {
-    activeRequest?.close();
-    activeRequest = null;
+    navigation.abort();
     set({ loading: null });
   },
   /** Keeps a connection open for the current page. Returns a function that closes it. */
@@ -131,6 +131,7 @@ onNewSession(() => {
   get().stop();
   cookies.clear();
   forgetConnections();
+  clearPageLog();
   set({ address: '', ...EMPTY_STATE });
 });
 
@@ -145,77 +146,41 @@ function openRequestedPage(): void {
 useRequestedPage.subscribe(openRequestedPage);
 openRequestedPage();
 
-async function load(url: HttpUrl, post: FormPost, history: Pick<BrowserState, 'back' | 'forward'>): Promise<void> {
+type History = Pick<BrowserState, 'back' | 'forward'>;
+
+/** Visiting another address clears the forward history; reloading does not. */
+function historyAt(url: HttpUrl, replaces: boolean): History {
+  const { page, back, forward } = get();
+  const isNewEntry = page !== null && !replaces && formatUrl(page.url) !== formatUrl(url);
+  return isNewEntry ? { back: [...back, page.url], forward: [] } : { back, forward };
+}
+
+/** An address that the current page has given itself needs no request. */
+function revisit(url: HttpUrl, history: History): void {
+  const { page, stop } = get();
+  if (!page || pageNumbers.get(url) !== page.number) return void load(navigationTo(url, null), history);
+  stop();
+  set(history);
+  showPage({ ...page, url });
+}
+
+async function load(request: BrowserRequest, history: History): Promise<void> {
   get().stop();
-  set({ loading: url, address: formatUrl(url), problem: '', ...history });
-  const sentAt = useCluster.getState().snapshot?.now ?? 0;
-  let currentUrl = url;
-  let currentPost = post;
-  let isReused = true;
-  for (let count = 0; ; count++) {
-    const request = sendWithKeepAlive(buildCall(currentUrl, currentPost));
-    activeRequest = request;
-    const result = await request.result.catch((error: Error) => error);
-    // Another request has replaced this one, or it was stopped.
-    if (activeRequest !== request) return;
-    if (result instanceof Error || result === null) {
-      activeRequest = null;
-      set({ loading: null, problem: result?.message ?? '' });
-      return;
-    }
-    storeCookies(currentUrl, result);
-    isReused &&= request.isReused();
-    const next = count < MAX_REDIRECTS ? redirectOf(currentUrl, result) : null;
-    if (!next) return showPage({ url: currentUrl, result, sentAt, isReused });
-    currentUrl = next;
-    currentPost = null;
-  }
+  navigation = new AbortController();
+  const { signal } = navigation;
+  clearPageLog();
+  set({ loading: request.url, address: formatUrl(request.url), problem: '', ...history });
+  const fetched = await browserFetch(request, signal).catch((error: Error) => error);
+  // Another request has replaced this one, or it was stopped.
+  if (signal.aborted) return;
+  if (fetched instanceof Error || fetched === null) return set({ loading: null, problem: fetched?.message ?? '' });
+  const { url, result, sentAt } = fetched.exchange;
+  showPage({ number: ++pageCount, url, result, sentAt, isReused: fetched.isReused }, { loading: null, live: null });
 }
 
-function showPage(page: Omit<ShownPage, 'number'>): void {
-  activeRequest = null;
-  pageCount += 1;
-  set({
-    loading: null,
-    address: formatUrl(page.url),
-    page: { number: pageCount, ...page },
-    live: null,
-  });
-}
-
-function redirectOf(from: HttpUrl, result: CallResult): HttpUrl | null {
-  if (!result.ok || result.response.status < 301 || result.response.status > 308) return null;
-  const location = headerOf(result.response.headers, 'location');
-  return location === undefined ? null : resolveLink(from, location);
-}
-
-function storeCookies({ host }: HttpUrl, result: CallResult): void {
-  const value = result.ok ? headerOf(result.response.headers, 'set-cookie') : undefined;
-  // A proxy's sticky cookie comes as a second line.
-  for (const cookie of (value?.split('\n') ?? []).map((line) => parseCookie(line)))
-    if (cookie) cookies.set(host, (cookies.get(host) ?? new Map<string, string>()).set(...cookie));
-}
-
-function buildCall({ host, port, path }: HttpUrl, post: FormPost): ConnectCall {
-  const jar = [...(cookies.get(host) ?? [])].map(([name, value]) => `${name}=${value}`).join('; ');
-  return {
-    kind: 'connect',
-    target: { host, port, protocol: 'tcp' },
-    request: {
-      protocol: 'http',
-      method: post?.method ?? 'GET',
-      path,
-      host: port === 80 ? host : `${host}:${port}`,
-      headers: {
-        'User-Agent': 'Mozilla/5.0 (Swarmscope)',
-        Accept: 'text/html,application/json;q=0.9,*/*;q=0.8',
-        ...(jar !== '' && { Cookie: jar }),
-        ...(post && { 'Content-Type': 'application/x-www-form-urlencoded' }),
-      },
-      body: post?.body ?? '',
-    },
-    timeoutMs: TIMEOUT_MS,
-  };
+function showPage(page: ShownPage, further: Partial<BrowserData> = {}): void {
+  pageNumbers.set(page.url, page.number);
+  set({ address: formatUrl(page.url), page, ...further });
 }
 
 function connectLiveUpdates(url: HttpUrl, change: (live: Partial<LiveUpdates>) => void): () => void {
@@ -235,7 +200,7 @@ function connectLiveUpdates(url: HttpUrl, change: (live: Partial<LiveUpdates>) =
   const connect = (): void => {
     // A new connection would interrupt the request that the user is following.
     if (isFollowing(useCluster.getState())) return onLost();
-    request = openRequest(buildCall(url, null), { pushed: onPush, closed: onLost });
+    request = openRequest(callOf(navigationTo(url, null)), { pushed: onPush, closed: onLost });
     request.result.then(
       (result) => {
         // A failed connection is also reported as closed, which reconnects.

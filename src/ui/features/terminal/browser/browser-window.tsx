@@ -8,7 +8,6 @@ import { hasNoRunningManager } from '../../../../diagnosis/assessment/quorum.ts'
 import { routeOf } from '../../../../diagnosis/requests/route.ts';
 import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import type { CallFailure, CallResult } from '../../../../protocol/network-call.ts';
-import type { RequestRef } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { followRequest, useCanFollow } from '../../../actions/follow-request.ts';
 import { Button, CloseButton, IconButton } from '../../../components/button.tsx';
@@ -19,7 +18,8 @@ import { taskName } from '../../../state/rows.ts';
 import { dropText } from '../../../views/shared/request/route-text.ts';
 import { type ShownPage, useBrowser } from './browser-state.ts';
 import { LoadGenerator } from './load-generator.tsx';
-import { PageView } from './page-view.tsx';
+import { PageNotices, PageRequests, WaitingNote } from './page-report.tsx';
+import { PageArea, PageView } from './page-view.tsx';
 import { type PublishedUrl, publishedUrls, suggestedUrl } from './published.ts';
 
 export default function BrowserWindow({ isInColumn = false }: { isInColumn?: boolean }): JSX.Element {
@@ -53,6 +53,9 @@ function BrowserPane({ className }: { className: string }): JSX.Element {
     <section aria-label={t`Browser`} className={`flex min-h-0 min-w-0 flex-1 flex-col ${className}`}>
       <AddressBar />
       <Content />
+      <WaitingNote />
+      <PageNotices />
+      <PageRequests />
       <StatusLine />
     </section>
   );
@@ -91,18 +94,14 @@ function AddressBar() {
 function Content() {
   const page = useBrowser((state) => state.page);
   const problem = useBrowser((state) => state.problem);
+  if (problem === '' && page?.result.ok)
+    return <PageView key={page.number} page={page} response={page.result.response} />;
   // The key resets the scroll position for each page.
-  return (
-    <div key={page?.number} className="min-h-0 flex-1 overflow-y-auto px-5 py-3 phone:px-[14px]">
-      {problem !== '' ? <p role="alert">{problem}</p> : pageContent(page)}
-    </div>
-  );
+  return <PageArea key={page?.number}>{problem !== '' ? <p role="alert">{problem}</p> : ownContent(page)}</PageArea>;
 }
 
-function pageContent(page: ShownPage | null): JSX.Element {
-  if (!page) return <PublishedLinks />;
-  return page.result.ok ? <PageView page={page} /> : <ErrorPage page={page} result={page.result} />;
-}
+const ownContent = (page: ShownPage | null): JSX.Element =>
+  page && !page.result.ok ? <ErrorPage page={page} result={page.result} /> : <PublishedLinks />;
 
 /** The start page lists the published ports. */
 function PublishedLinks() {
@@ -218,7 +217,7 @@ function StatusLine() {
     >
       {loading ? waitingText : <span>{connection ? `${status} · ${connection}` : status}</span>}
       {!loading && page && flow > 0 && canFollow && (
-        <Button size="small" onClick={() => void followRequest(requestOf(page))}>
+        <Button size="small" onClick={() => void followRequest({ flow, sentAt: page.sentAt })}>
           {t`Follow the request`}
         </Button>
       )}
@@ -229,15 +228,6 @@ function StatusLine() {
       )}
     </p>
   );
-}
-
-/**
- * Identifies the page's request by its connection and send time. It prefers the cluster's record of the latest request
- * if that is later, because after a redirect on the same connection `sentAt` is that of the first request.
- */
-function requestOf({ result: { flow }, sentAt }: ShownPage): RequestRef {
-  const latest = useCluster.getState().snapshot?.typedRequest?.ref;
-  return latest?.flow === flow && latest.copyOf === undefined && latest.sentAt > sentAt ? latest : { flow, sentAt };
 }
 
 function statusText(snapshot: Snapshot | null, result: CallResult): string {

@@ -18,6 +18,7 @@ import { useThrottled } from '../../../state/hooks.ts';
 import { serviceWithId, taskName } from '../../../state/rows.ts';
 import { parseUrl } from './address.ts';
 import { useBrowser } from './browser-state.ts';
+import { targetOf } from './network/browser-fetch.ts';
 import { suggestedUrl } from './published.ts';
 
 const MAX_PER_SECOND = 1000;
@@ -68,7 +69,7 @@ function Controls({ running }: { running: LoadView | null }) {
       setProblem(t`Enter a rate between 1 and ${MAX_PER_SECOND} requests per second.`);
     else {
       const names = swarmHosts(useCluster.getState().snapshot?.machines ?? []).map(({ name }) => name);
-      const targets = (isEveryNode ? names : [url.host]).map((host) => ({ host, port: url.port }));
+      const targets = (isEveryNode ? names : [targetOf(url).host]).map((host) => ({ host, port: url.port }));
       startLoad({ targets, path: url.path, perSecond: rate, timeoutMs: CLIENT_TIMEOUT_MS }).catch(reportProblem);
     }
   };

@@ -1,242 +1,83 @@
-/**
- * Renders the HTML that a simulated program returned as React elements. Only listed tags and the attributes read here
- * pass, so no script, style or outside URL can get in. Links and forms lead back into the simulated network.
- * `data-live` names a URL whose connection is held open; `data-field` and `data-width` mark where its pushed values go.
- */
+/** Shows a response: as text, as a plain page in the Browser's own look, or in a frame with its styles and scripts. */
 import { t } from '@lingui/core/macro';
-import { createElement, type FormEvent, type ReactNode, useEffect, useMemo } from 'react';
+import { type JSX, type ReactNode, Suspense, useEffect, useMemo, useState } from 'react';
 import { headerOf } from '../../../../lib/header-of.ts';
+import type { CallAnswer } from '../../../../protocol/network-call.ts';
+import { Button } from '../../../components/button.tsx';
 import { CodeLines } from '../../../components/code.tsx';
-import { optionElements } from '../../../components/fields.tsx';
-import { serviceIdentity } from '../../../look/identity.ts';
-import { useCluster } from '../../../state/cluster-store.ts';
-import { serviceWithId, taskName } from '../../../state/rows.ts';
-import { resolveLink } from './address.ts';
-import { type ShownPage, useBrowser } from './browser-state.ts';
+import { lazyWithRetry } from '../../../components/lazy.tsx';
+import { allowPageScripts, usePageScripts } from '../../../state/page-scripts.ts';
+import type { ShownPage } from './browser-state.ts';
+import { addNotice } from './page-log.ts';
+import { isPlain, PlainPage } from './plain-page.tsx';
 
-type LiveFields = Readonly<Record<string, string>>;
+/** The single file has no second document, and a frame made from its own text would inherit its policy. */
+const PageFrame = import.meta.env.SWARMSCOPE_SINGLE ? null : lazyWithRetry(() => import('./page-frame.tsx'));
 
-/** The allowed tags, with their classes. */
-const tagClasses: Readonly<Record<string, string>> = {
-  h1: 'mb-2 text-title font-[650]',
-  h2: 'mt-3 mb-1 text-heading font-[650]',
-  h3: 'mt-2 mb-1 text-prominent font-[650]',
-  h4: 'mt-2 text-body font-[650]',
-  p: 'my-1.5',
-  ul: 'my-1.5 list-disc pl-5',
-  ol: 'my-1.5 list-decimal pl-5',
-  li: '',
-  table: 'my-1.5 border-collapse',
-  thead: '',
-  tbody: '',
-  tr: '',
-  th: 'border-b border-line2 py-0.5 pr-4 text-left font-[650]',
-  td: 'border-b border-line py-0.5 pr-4 text-left',
-  pre: 'my-1.5 font-mono text-small whitespace-pre-wrap',
-  code: 'font-mono text-small',
-  strong: '',
-  b: '',
-  em: 'italic',
-  small: 'text-small text-t2',
-  label: 'mr-3 my-1 inline-flex items-center gap-1.5',
-  section: 'my-1.5',
-  // Sections are laid out in columns, so that a short window shows them all.
-  main: 'flex flex-wrap gap-x-8 [&>p]:w-full [&>section]:max-w-110 [&>section]:min-w-40 [&>section]:flex-1 [&_h2]:mt-0',
-  div: '',
-  span: '',
-  center: 'text-center',
-  footer: 'mt-3 text-small text-t2',
-};
+/** The area of a page that the Browser draws itself. */
+export function PageArea({ children }: { children: ReactNode }): JSX.Element {
+  return <div className="min-h-0 flex-1 overflow-y-auto px-5 py-3 phone:px-[14px]">{children}</div>;
+}
 
-/** Inside these tags, white space between children is dropped. */
-const TAGS_WITHOUT_TEXT = new Set(['TABLE', 'THEAD', 'TBODY', 'TR', 'UL', 'OL', 'SELECT']);
-const inputTypes = new Set(['text', 'number', 'password', 'radio', 'checkbox', 'hidden', 'email', 'search']);
-const CONTROL_CLASS = 'h-8 rounded-control border border-line2 bg-stage px-2 text-body';
-
-export function PageView({ page }: { page: ShownPage }) {
-  const { result } = page;
-  if (!result.ok) return null;
-  const { body, headers, status } = result.response;
+export function PageView({ page, response }: { page: ShownPage; response: CallAnswer }): JSX.Element {
+  const { body, headers, status } = response;
   const guessedType = body.trimStart().startsWith('<') ? 'html' : '';
-  const isHtml = /html/.test(headerOf(headers, 'content-type') ?? guessedType);
-  if (isHtml) return <HtmlPage key={page.number} page={page} html={body} />;
+  if (/html/.test(headerOf(headers, 'content-type') ?? guessedType))
+    return <HtmlPage page={page} response={response} />;
   return (
-    <CodeLines className="font-mono text-small break-words whitespace-pre-wrap">
-      {body === '' ? t`Empty response (status ${status}).` : body}
-    </CodeLines>
+    <PageArea>
+      <CodeLines className="font-mono text-small break-words whitespace-pre-wrap">
+        {body === '' ? t`Empty response (status ${status}).` : body}
+      </CodeLines>
+    </PageArea>
   );
 }
 
-function HtmlPage({ page, html }: { page: ShownPage; html: string }) {
+const BAR = 'flex flex-none items-center justify-between gap-3 bg-accent-soft px-5 py-1 text-small phone:px-[14px]';
+
+function HtmlPage({ page, response }: { page: ShownPage; response: CallAnswer }): JSX.Element {
+  const html = response.body.replace(/^\uFEFF/, '');
   // A parsed document is inert: nothing in it runs or is fetched.
   const parsed = useMemo(() => new DOMParser().parseFromString(html, 'text/html'), [html]);
-  const live = useBrowser((state) => state.live);
-  const livePath = parsed.querySelector('[data-live]')?.getAttribute('data-live') ?? null;
+  const [needsFrame, hasScripts] = useMemo(() => [!isPlain(parsed), hasScriptsIn(parsed)], [parsed]);
+  const [isFrameRefused, setFrameRefused] = useState(false);
+  const areAllowed = usePageScripts((state) => state.areAllowed);
+  const hasPolicy = needsFrame && headerOf(response.headers, 'content-security-policy') !== undefined;
   useEffect(() => {
-    const url = livePath === null ? null : resolveLink(page.url, livePath);
-    return url ? useBrowser.getState().holdLive(url) : undefined;
-  }, [livePath, page.url]);
-  return (
-    <article aria-label={parsed.title || t`Page`} className="text-body">
-      {childrenOf(parsed.body, live?.fields ?? {})}
-      {live?.state === 'lost' && (
-        <p className="mt-2 text-small text-t2">{t`The connection for live updates was lost. Reconnecting…`}</p>
-      )}
-    </article>
-  );
-}
-
-function childrenOf(parent: Element, fields: LiveFields): ReactNode[] {
-  return [...parent.childNodes].map((node, index) => {
-    if (node.nodeType === Node.TEXT_NODE)
-      return TAGS_WITHOUT_TEXT.has(parent.tagName) && !node.textContent?.trim() ? null : node.textContent;
-    return node.nodeType === Node.ELEMENT_NODE ? elementOf(node as Element, fields, index) : null;
-  });
-}
-
-function elementOf(element: Element, fields: LiveFields, key: number): ReactNode {
-  const tag = element.tagName.toLowerCase();
-  const children = () => childrenOf(element, fields);
-  switch (tag) {
-    case 'a':
-      return (
-        <button
-          key={key}
-          type="button"
-          className="underline underline-offset-2"
-          onClick={() => useBrowser.getState().followLink(element.getAttribute('href') ?? '')}
-        >
-          {children()}
-        </button>
-      );
-    case 'form':
-      return (
-        <form
-          key={key}
-          onSubmit={(event) => submit(event, element)}
-          className="my-2 flex flex-wrap items-center gap-2 first:mt-0"
-        >
-          {children()}
-        </form>
-      );
-    case 'button':
-      return (
-        <button
-          key={key}
-          type={element.getAttribute('type') === 'button' ? 'button' : 'submit'}
-          name={element.getAttribute('name') ?? undefined}
-          value={element.getAttribute('value') ?? undefined}
-          disabled={element.hasAttribute('disabled')}
-          aria-pressed={element.getAttribute('aria-pressed') === 'true' || undefined}
-          className="h-8 phone:h-11 min-w-24 rounded-control border border-line2 bg-raise px-4 font-[650] enabled:hover:border-t1 disabled:border-t1"
-        >
-          {children()}
-        </button>
-      );
-    case 'input':
-      return inputOf(element, key);
-    case 'select':
-      return (
-        <select
-          key={key}
-          name={element.getAttribute('name') ?? undefined}
-          defaultValue={element.querySelector('option[selected]')?.getAttribute('value') ?? undefined}
-          className={CONTROL_CLASS}
-        >
-          {optionElements(
-            [...element.querySelectorAll('option')].map(({ value, textContent }) => [value, textContent]),
-          )}
-        </select>
-      );
-    case 'br':
-    case 'hr':
-      return createElement(tag, { key });
-  }
-  const className = tagClasses[tag];
-  // An unlisted tag (script, style, img, iframe, svg) is dropped with its contents.
-  if (className === undefined) return null;
-  if (element.hasAttribute('data-swarm')) return <SwarmDrawing key={key} />;
-  const width = element.getAttribute('data-width');
-  if (width !== null) return <Bar key={key} width={fields[width] ?? widthIn(element.getAttribute('style'))} />;
-  const field = element.getAttribute('data-field');
-  const isError = element.classList.contains('error');
-  return createElement(
-    tag,
-    { key, className: `${className} ${isError ? 'border-l-2 border-t1 pl-2 font-[650]' : ''}` },
-    ...(field !== null && fields[field] !== undefined ? [fields[field]] : children()),
-  );
-}
-
-function inputOf(element: Element, key: number): ReactNode {
-  const type = element.getAttribute('type') ?? 'text';
-  if (!inputTypes.has(type)) return null;
-  const isCheckable = type === 'radio' || type === 'checkbox';
-  const value = element.getAttribute('value') ?? undefined;
-  return (
-    <input
-      key={key}
-      type={type}
-      name={element.getAttribute('name') ?? undefined}
-      autoComplete="off"
-      size={Math.min(60, Number(element.getAttribute('size'))) || undefined}
-      {...(isCheckable ? { value, defaultChecked: element.hasAttribute('checked') } : { defaultValue: value })}
-      className={isCheckable ? '' : `${CONTROL_CLASS} ${element.hasAttribute('size') ? '' : 'w-40'}`}
-    />
-  );
-}
-
-function submit(event: FormEvent<HTMLFormElement>, form: Element): void {
-  event.preventDefault();
-  const { submitter } = event.nativeEvent as SubmitEvent;
-  const fields = new URLSearchParams();
-  for (const [name, value] of new FormData(event.currentTarget, submitter))
-    if (typeof value === 'string') fields.append(name, value);
-  const action = form.getAttribute('action') ?? '';
-  const { followLink } = useBrowser.getState();
-  if (form.getAttribute('method')?.toUpperCase() === 'POST')
-    followLink(action, { method: 'POST', body: fields.toString() });
-  else followLink(`${action.split('?')[0]}?${fields}`);
-}
-
-/** Reads the width from a style such as `width: 52.5%`. */
-function widthIn(style: string | null): string {
-  return /width:\s*(\d+(?:\.\d+)?%)/.exec(style ?? '')?.[1] ?? '0%';
-}
-
-function Bar({ width }: { width: string }) {
-  const safe = /^\d+(\.\d+)?%$/.test(width) ? width : '0%';
-  return (
-    <div className="h-4 w-full max-w-110 border border-line2">
-      <div className="h-full bg-t1 transition-[width] duration-200 ease-chrome" style={{ width: safe }} />
-    </div>
-  );
-}
-
-/** The page of the visualizer image: a column per node, with a box per task. */
-function SwarmDrawing() {
-  const snapshot = useCluster((state) => state.snapshot);
-  const theme = useCluster((state) => state.theme);
-  if (!snapshot) return null;
-  return (
-    <div className="flex flex-wrap gap-3">
-      {snapshot.nodes.map((node) => (
-        <section key={node.id} className="min-w-32 border border-line2 p-2">
-          <h3 className="text-body font-[650]">{node.machine}</h3>
-          <p className="mb-1 text-small text-t2">
-            {node.role}, {node.state}
+    if (hasPolicy) addNotice({ kind: 'unsupported', subject: 'Content-Security-Policy' });
+  }, [hasPolicy]);
+  if (!needsFrame || !PageFrame || isFrameRefused)
+    return (
+      <>
+        {needsFrame && (
+          <p className={BAR}>
+            {PageFrame
+              ? t`Scripts do not run here, and styles are left out, because this site allows no frame for the page.`
+              : t`Scripts do not run in the single file, and styles are left out.`}
           </p>
-          {snapshot.tasks
-            .filter((task) => task.machine === node.machine && task.state === 'running')
-            .map((task) => {
-              const { fill, ink } = serviceIdentity(serviceWithId(snapshot, task.serviceId)?.hueIndex ?? 0, theme);
-              return (
-                <p key={task.id} className="my-0.5 px-1.5 text-small" style={{ background: fill, color: ink }}>
-                  {taskName(task)}
-                </p>
-              );
-            })}
-        </section>
-      ))}
-    </div>
+        )}
+        <PageArea>
+          <PlainPage page={page} parsed={parsed} />
+        </PageArea>
+      </>
+    );
+  return (
+    <>
+      {hasScripts && !areAllowed && (
+        <p className={BAR}>
+          {t`This page has scripts, which may have come with a link or a file.`}
+          <Button size="small" className="flex-none" onClick={allowPageScripts}>{t`Run scripts`}</Button>
+        </p>
+      )}
+      <Suspense fallback={<div className="flex-1" />}>
+        <PageFrame page={page} html={html} runsScripts={areAllowed} onUnavailable={() => setFrameRefused(true)} />
+      </Suspense>
+    </>
   );
 }
+
+const hasScriptsIn = (parsed: Document): boolean =>
+  parsed.querySelector('script, [href^="javascript:" i]') !== null ||
+  [...parsed.querySelectorAll('*')].some((element) =>
+    element.getAttributeNames().some((name) => name.startsWith('on')),
+  );

@@ -1,0 +1,1 @@
+export const attempt = (...call) => fetch(...call).then((response) => response.text(), (error) => error.name);
