@@ -132,11 +132,12 @@ test('a folder with a README and a Compose file opens as either', async ({ swarm
   writeFileSync(`${folder}/README.md`, SHEET);
   writeFileSync(`${folder}/compose.yaml`, STACK);
   await swarm.show();
-  await openFolder(page, folder, 'Run the stack');
-  await expect(page.getByRole('heading', { name: /from compose.yaml/ })).toBeVisible();
-  await page.getByRole('button', { name: 'Back', exact: true }).click();
+  await openFolder(page, folder);
+  const review = dialog(page, 'app');
+  await expect(review).toContainText('1 service, from compose.yaml.');
+  await expect(review.getByRole('list', { name: 'Services' })).toContainText('shopImitatedA model of nginx:1.26.');
   expect(await seriousFindings(swarm, 'dialog')).toEqual([]);
-  await openFolder(page, folder, 'Follow README.md');
+  await button(review, 'Open it as a lab sheet instead').click();
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   await swarm.advanceUntil('the stack', ({ services }) => services.some(({ name }) => name === 'app_shop'));
 });

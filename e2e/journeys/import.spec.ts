@@ -28,8 +28,9 @@ test('a refused paste keeps the cluster, and the assumptions of an imported file
   const field = page.getByRole('textbox', { name: 'COUNT' });
 
   await openFile(page, { name: 'shop.yml', text: STACK });
+  await page.getByRole('dialog', { name: 'shop' }).getByText('1 assumption').click();
   await field.fill('3');
-  await page.getByRole('button', { name: /^Import/ }).click();
+  await page.getByRole('button', { name: 'Deploy', exact: true }).click();
   await expect(swarm.scenarioButton).toContainText('shop');
   await deployed(swarm, 'shop_web', 3);
   await swarm.run('node1', 'sed -i s/web:/front:/ $(find . -name shop.yml)');

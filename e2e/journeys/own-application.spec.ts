@@ -106,7 +106,7 @@ test('a folder without a stack file runs its own code, and a failed build stops 
   await swarm.open();
   await openFolder(page, folder);
   await expect(page.getByRole('dialog')).toContainText('These files are new', PATIENCE);
-  await page.getByRole('button', { name: /^Import/ }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Build and deploy' }).click();
   await expectAnswer(swarm, 'Mine');
 
   await swarm.run('node1', 'docker service rm registry && echo "COPY gone ." >> Dockerfile');

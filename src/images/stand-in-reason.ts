@@ -35,7 +35,9 @@ export function standInReason(context: ProgramContext, argv: readonly string[]):
   const name = languageOf(image, argv);
   if (name) return { is: 'language', name };
   const { repository } = originOf(image);
-  if (isPlainServer(repository)) return { is: 'software', name: repository };
+  const hasOwnCommand = image.history?.some(({ createdBy }) => /#\(nop\) +(CMD|ENTRYPOINT) /.test(createdBy));
+  if (isPlainServer(repository) || (image.history && image.origin && !hasOwnCommand))
+    return { is: 'software', name: repository };
   return image.history ? reason : { is: 'image' };
 }
 

@@ -101,6 +101,8 @@ export const importRequest: FieldSchemas<ImportRequest> = {
   undecoded: v.optional(v.array(text)),
   plansClients: v.optional(flag),
   buildsCode: v.optional(flag),
+  dockerfiles: v.optional(stringRecord),
+  unread: v.optional(v.array(text)),
   nodes: v.optional(only({ managers: integer(), workers: integer() })),
   seed: v.optional(integer(Number.MIN_SAFE_INTEGER)),
   choices: v.optional(stringRecord),

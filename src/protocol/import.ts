@@ -1,4 +1,5 @@
 /** The types for importing a stack or swarm: the user's input, and what is assumed for it. See `docs/your-stack.md`. */
+import type { Execution } from './execution.ts';
 
 export interface ImportRequest {
   /** Pasted text: a Compose file, docker's output, or both. */
@@ -17,8 +18,12 @@ export interface ImportRequest {
   undecoded?: readonly string[];
   /** Asks for `ImportPlan.web`, the routes that the background clients will call. */
   plansClients?: boolean;
-  /** For the workspace: keeps the sources of a Node.js application, and adds what it takes to build and deploy it. */
+  /** For the workspace: keeps the sources of the stack's images, and adds what it takes to build and deploy them. */
   buildsCode?: boolean;
+  /** With `buildsCode`, the user's choice of a Dockerfile for some services. Empty: the service is not built. */
+  dockerfiles?: Readonly<Record<string, string>>;
+  /** The folder's files that are not among `files`, because they are binary or too large. */
+  unread?: readonly string[];
   /** Absent: the described swarm, or three managers and two workers. */
   nodes?: { managers: number; workers: number };
   seed?: number;
@@ -34,6 +39,22 @@ export interface ImportRequest {
 
 /** Returns true for an override file. `docker compose` merges it by itself, `docker stack deploy` only with `-c`. */
 export const isOverrideName = (path: string): boolean => /override[^/]*$/i.test(path);
+
+/** How one service of an imported stack was played when the import was tried. */
+export interface ServiceLine {
+  /** Without the stack's name. */
+  name: string;
+  image: string;
+  hueIndex: number;
+  /** Absent if no task has started. */
+  execution?: Execution;
+  standInPorts: readonly number[];
+  dockerfile?: string;
+  /** The last line of its failed build. The service is then deployed without its code. */
+  buildError?: string;
+  /** Why no task has started. */
+  taskError?: string;
+}
 
 /** The files and variables that an import did not keep. They are never saved. */
 export interface LeftOut {

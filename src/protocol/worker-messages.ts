@@ -12,7 +12,7 @@ import type { EditorDocument } from './editor.ts';
 import type { EventId, Micros, TraceEvent } from './events.ts';
 import type { FailureTestProgress } from './failure-test.ts';
 import type { ShownMessages } from './highlight.ts';
-import type { LeftOut } from './import.ts';
+import type { LeftOut, ServiceLine } from './import.ts';
 import type { RecordingState } from './kept-lecture.ts';
 import type { OutageSpan } from './outage-span.ts';
 import type { Preview } from './preview.ts';
@@ -315,8 +315,14 @@ export interface ImportPlan {
   start: Start;
   /** Runs on the first host once the scenario is loaded. */
   command?: string;
-  /** The stack is built from its sources, so Build and deploy takes the place of `command`. */
-  isBuilt?: true;
+  /** If the stack is built from its sources: the commands that take the place of `command`. */
+  buildCommands?: string[];
+  /** With `buildsCode`: how each service was played on the separate cluster. */
+  services?: ServiceLine[];
+  /** The choices for `ImportRequest.dockerfiles`. */
+  dockerfiles?: string[];
+  /** Sentences about the user's files: what was changed in them, and which stack file is faulty. */
+  changes?: string[];
   /** Everything that was left out, changed or made up. */
   notes: string[];
   leftOut?: LeftOut;

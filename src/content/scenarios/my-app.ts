@@ -27,16 +27,15 @@ const registry = {
     },
   },
   Mode: { Replicated: { Replicas: 1 } },
-  EndpointSpec: {
-    Mode: 'vip',
-    Ports: [{ Protocol: 'tcp', TargetPort: 5000, PublishedPort: 5000, PublishMode: 'ingress' }],
-  },
 };
 
-export const registryRequest: StartRequest = { method: 'POST', path: '/services/create', body: registry };
+export function registryRequest(port = 5000): StartRequest {
+  const Ports = [{ Protocol: 'tcp', TargetPort: 5000, PublishedPort: port, PublishMode: 'ingress' }];
+  return { method: 'POST', path: '/services/create', body: { ...registry, EndpointSpec: { Mode: 'vip', Ports } } };
+}
 
 export const myApp: Pick<Start, 'files' | 'provisions' | 'requests'> = {
   files: notesFiles,
   provisions: { fileServers: [FILE_SERVER] },
-  requests: [registryRequest],
+  requests: [registryRequest()],
 };

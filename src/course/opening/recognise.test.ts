@@ -77,7 +77,9 @@ test.each([
   [{ 'a.yml': STACK, 'deploy.sh': 'docker stack deploy', 'requirements.txt': '# Web\nflask' }, ['stack ']],
   [{ 'lab.txt': SHEET, 'ci.yml': 'on: push' }, ['sheet lab.txt']],
   [{ 'nodes.txt': NODES, 'services.json': '[{"Spec":{"TaskTemplate":{}}}]' }, ['swarm ']],
-  [{ '.env': 'A=1', Dockerfile: '# App\nFROM nginx' }, []],
+  [{ '.env': 'A=1', Dockerfile: '# App\nFROM nginx' }, ['stack ']],
+  [{ 'api/package.json': '{}', 'README.md': '# App' }, ['stack ', 'sheet README.md']],
+  [{ '.env': 'A=1', 'vendor/a/Dockerfile': 'FROM nginx' }, []],
 ])('finds in folder %# what can be opened', (files, found) => {
   expect(recogniseFolder(files).map(({ kind, path }) => `${kind} ${path}`)).toEqual(found);
 });

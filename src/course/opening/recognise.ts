@@ -6,6 +6,7 @@ import { parseJson } from '../../lib/parse-json.ts';
 import { composeText } from '../../stacks/docker-output/compose-text.ts';
 import { objectOfRow } from '../../stacks/docker-output/listings.ts';
 import { cleanPastedText } from '../../stacks/docker-output/pasted-text.ts';
+import { isDockerfile, isManifest } from '../../stacks/import/project-marks.ts';
 import { isSheet, splitFrontMatter } from '../sheets/is-sheet.ts';
 import { inReadingOrder, MAX_PAGES, readScenarioIndex } from '../sheets/tutorial-pages.ts';
 
@@ -151,7 +152,7 @@ const recogniseEach = (files: Readonly<Record<string, string>>): Recognised[] =>
       .map((kind) => ({ kind, path, text })),
   );
 
-const APPLICATION_FILES = ['package.json', 'app.js', 'server.js', 'index.js'];
+const PROGRAMS = ['app.js', 'server.js', 'index.js'];
 
 const isScenarioIndex = ({ path }: Recognised): boolean => /(^|\/)index\.json$/.test(path);
 const isProse = ({ path }: Recognised): boolean => isMarkdownName(path) || /\.txt$/i.test(path);
@@ -181,7 +182,10 @@ export function recogniseFolder(files: Readonly<Record<string, string>>): Recogn
   const offersPages =
     !tutorial || stacks.length > 0 || sheets.filter(({ text }) => /^[^`\n]*docker swarm init/m.test(text)).length > 1;
   // The import writes the stack file of an application that has none.
-  const hasStack = stacks.length > 0 || (!tutorial && APPLICATION_FILES.some((name) => Object.hasOwn(files, name)));
+  const hasStack =
+    stacks.length > 0 ||
+    Object.entries(files).some(([path, text]) => isDockerfile(path, text) || isManifest(path)) ||
+    (!tutorial && PROGRAMS.some((name) => Object.hasOwn(files, name)));
   return [
     ...(hasStack ? [{ kind: 'stack' as const, path: '', text: '' }] : []),
     ...(swarm ? [{ kind: 'swarm' as const, path: '', text: swarm }] : []),

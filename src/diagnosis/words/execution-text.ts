@@ -1,5 +1,6 @@
 /** Words how a service is played, for the page. `images/stand-in-reason.ts` has the same reasons for logs. */
 import { t } from '@lingui/core/macro';
+import type { Imitation } from '../../protocol/execution.ts';
 import type { StandInReason } from '../../protocol/stand-in-reason.ts';
 
 /** Whole sentences. */
@@ -30,6 +31,12 @@ export function standInReasonText(reason: StandInReason): string {
     case 'defined':
       return t`x-swarmscope or a label asks for a stand-in.`;
   }
+}
+
+export function imitationText({ of, base, lacks }: Imitation): string {
+  if (of === 'page') return t`Your page is served from its text, without running its code.`;
+  const text = of === 'shell' ? t`A simulated shell of ${base} runs its command.` : t`A model of ${base}.`;
+  return lacks ? `${text} ${lackingText(lacks)}` : text;
 }
 
 /** For an imitation whose image lacks the output of a build step. */

@@ -23,6 +23,14 @@ export const keyOfGiven = (path: string): string => keyOf(path.replaceAll('\\', 
 
 export const folderOf = (key: string): string => parentOf(resolvePath(HOME, key));
 
+/** Returns the way from a folder to a path, which begins with a dot. Both are absolute. */
+export function relativePath(folder: string, path: string): string {
+  const [from, to] = [folder, path].map((one) => one.split('/').filter(Boolean)) as [string[], string[]];
+  let shared = 0;
+  while (shared < from.length && from[shared] === to[shared]) shared++;
+  return [...(shared === from.length ? ['.'] : from.slice(shared).map(() => '..')), ...to.slice(shared)].join('/');
+}
+
 /** Checks the sizes and paths, and returns the files by key. */
 export function readGivenFiles(given: Readonly<Record<string, string>>): Files {
   const entries = Object.entries(given);

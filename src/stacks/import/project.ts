@@ -25,6 +25,8 @@ export interface Project {
   candidates: string[][];
   /** The files that were left out because they could not be decoded. */
   undecoded?: readonly string[];
+  /** The keys of the files that were not read. */
+  unread?: readonly string[];
   /** Present if an import is repeated: the files that it has kept, with the user's edits. */
   keptFiles?: Files;
 }
@@ -94,6 +96,9 @@ function fromFiles(given: Files, request: ImportRequest): Omit<Project, 'swarm'>
     source,
     candidates,
     ...(undecoded && { undecoded }),
+    unread: (request.unread ?? [])
+      .map(keyOfGiven)
+      .flatMap((key) => (key.startsWith(commonPrefix) ? key.slice(commonPrefix.length) : [])),
     ...(spareFiles && { files: withSpares(files, spareFiles), keptFiles: files }),
   };
 }

@@ -180,5 +180,5 @@ it('names the servers that the code needs and a new stack file lacks', async () 
     'app.js': '',
     'package.json': '\ufeff{ "dependencies": { "express": "5", "redis": "5", "pg": "8" } }',
   };
-  expect((await imported({ files, buildsCode: true })).plan.notes.join()).toMatch(/uses PostgreSQL, Redis, but/);
+  expect((await imported({ files, buildsCode: true })).plan.changes.join()).toMatch(/uses PostgreSQL, Redis, but/);
 });

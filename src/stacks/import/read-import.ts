@@ -7,7 +7,7 @@ import { t } from '@lingui/core/macro';
 import { isIgnoredOption } from '../../cli/compose/property-notes.ts';
 import { hostsNamed } from '../../content/scenarios/scenarios.ts';
 import { CallError } from '../../protocol/call-error.ts';
-import { ASSUMPTION_KINDS, type ImportRequest } from '../../protocol/import.ts';
+import { ASSUMPTION_KINDS, type ImportRequest, isOverrideName } from '../../protocol/import.ts';
 import { MAX_HOSTS, type Start } from '../../protocol/start.ts';
 import type { ImportPlan } from '../../protocol/worker-messages.ts';
 import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
@@ -18,20 +18,26 @@ import { problemsInCopy } from '../docker-output/problems-in-copy.ts';
 import { readDockerOutput } from '../docker-output/read-docker-output.ts';
 import { scenarioFromDocker } from '../docker-output/scenario-from-docker.ts';
 import { maskingRefusals } from '../masking/masks.ts';
-import { completeProject, withOwnCode } from './deploy/own-code.ts';
+import { type CompletedProject, completeProject, withStackFile } from './complete/complete-project.ts';
+import { stackDeployCommand } from './deploy/folder-stack.ts';
+import { publishCommands, tryBuilds, withOwnCode } from './deploy/own-code.ts';
+import { loginsFor } from './deploy/plan-project.ts';
 import { type Project, readProject } from './project.ts';
 import { MAX_FILE } from './project-files.ts';
+import { isDockerfile } from './project-marks.ts';
 import { refusalAt } from './refusal.ts';
-import { scenarioForStack } from './scenario-for-stack.ts';
+import { importedSource, scenarioForStack } from './scenario-for-stack.ts';
+import { serviceLines } from './service-lines.ts';
 
 const DEPLOY_SECONDS = 60;
+const MOST_ALTERNATIVES = 12;
 const SETTLING_MICROS = 15_000_000;
 /** Wide enough that no message of the deployment is wrapped. */
 const COLUMNS = 2000;
 /** The lines that every deployment prints. */
 export const PROGRESS_LINE = /^(Creating |Since --detach=false |In a future release|$)/;
 
-/** A plan, and the cluster on which it was tried. A stack has been deployed there for 15 seconds. */
+/** A plan, and the cluster on which it was tried. A stack has been deployed there for at least 15 seconds. */
 export interface ImportTrial {
   plan: ImportPlan;
   world: World;
@@ -43,49 +49,112 @@ export interface ImportTrial {
 export async function tryImport(given: ImportRequest, platform: SandboxPlatform): Promise<ImportTrial> {
   checkChoices(given);
   checkName(given);
-  const { request, notes } = given.buildsCode ? completeProject(given) : { request: given, notes: [] };
+  const { request, changes } = given.buildsCode ? withStackFile(given) : { request: given, changes: [] };
   const project = readProject(request);
-  const privateSources = {
-    files: [...(project?.files ?? [])],
-    choices: request.choices,
-  };
-  return maskingRefusals(privateSources, () => tryProject(project, request, platform, notes));
+  const privateSources = { files: [...(project?.files ?? [])], choices: request.choices };
+  const complete = (one: Project | null): CompletedProject | null =>
+    // Pasted text is refused as Docker would refuse it, with the line.
+    request.buildsCode && one && one.offset === undefined ? completeProject(one, request) : null;
+  const masked = <T>(step: () => Promise<T>): Promise<T> => maskingRefusals(privateSources, step);
+  if (!project || !request.buildsCode || request.stackFiles || project.candidates.length === 0)
+    return masked(() => tryProject(project, complete(project), request, platform, changes));
+
+  // No faulty stack file blocks the others, and one with the project's own code goes before one without.
+  const alternatives = alternativesOf(project);
+  const hasCode = [...project.files].some(([key, text]) => isDockerfile(key, text));
+  const refusals = new Map<readonly string[], CallError>();
+  for (const needsBuild of hasCode ? [true, false] : [false])
+    for (const stackFiles of alternatives.filter((one) => !refusals.has(one))) {
+      try {
+        const trial = await masked(async () => {
+          const completed = complete(readProject({ ...request, stackFiles }))!;
+          return needsBuild && !completed.isBuilt
+            ? null
+            : tryProject(completed.project, completed, request, platform, changes);
+        });
+        if (!trial) continue;
+        const passedOver = alternatives
+          .slice(0, alternatives.indexOf(stackFiles))
+          .filter(([file]) => file !== stackFiles[0]);
+        trial.plan.changes!.push(...new Set(passedOver.flatMap((one) => refusalText(refusals.get(one)))));
+        return trial;
+      } catch (error) {
+        if (!(error instanceof CallError)) throw error;
+        refusals.set(stackFiles, error);
+      }
+    }
+  // If the likeliest stack fails with its override file too, that error is shown.
+  throw refusals.get(alternatives.findLast(([file]) => file === project.stackFiles[0])!);
 }
 
-/** Builds the swarm on a new cluster and deploys the stack there. Without a `project`, only the swarm is copied. */
+/** Lists the stacks to try in turn. A stack file may be incomplete without its override file. */
+function alternativesOf({ stackFiles, candidates }: Project): (readonly string[])[] {
+  const plain = (files: readonly string[]): string[] => files.filter((file, at) => at === 0 || !isOverrideName(file));
+  const all = [stackFiles, ...candidates.flatMap((files) => [plain(files), files])];
+  return [...new Map(all.map((files) => [files.join(), files])).values()].slice(0, MOST_ALTERNATIVES);
+}
+
+function refusalText(refusal: CallError | undefined): string[] {
+  const reason = refusal?.message.split('\n')[0];
+  return reason ? [t`Another stack file is refused: ${reason}`] : [];
+}
+
+/** Builds the swarm on a new cluster and deploys the stack there. Without a project, only the swarm is copied. */
 async function tryProject(
-  project: Project | null,
+  given: Project | null,
+  completed: CompletedProject | null,
   request: ImportRequest,
   platform: SandboxPlatform,
-  notes: string[],
+  changes: readonly string[],
 ): Promise<ImportTrial> {
+  const notes: string[] = [];
+  const project = completed?.project ?? given;
   // The nodes come from pasted output of Docker, if there is any. With a stack, a chosen node count overrides it.
   const description = project ? project.swarm : (request.text ?? '');
   const usesDescription = !project || (description !== '' && !request.nodes);
   const base = usesDescription ? describedSwarm(description, notes) : defaultSwarm(request);
   const swarm = { ...base, seed: request.seed ?? base.seed };
-  const stack = project && scenarioForStack(swarm, project, request, usesDescription && describesNodes(description));
-  const start = stack?.start ?? swarm;
-  const world = platform.createWorld(start);
-  const { runner } = sandboxOf(world, start, {}, platform);
-  if (!stack) return { plan: { start, notes: [...notes, ...problemsIn(world)] }, world, runner };
+  const form = (start: Start) => {
+    const world = platform.createWorld(start);
+    return { start, world, runner: sandboxOf(world, start, {}, platform).runner };
+  };
+  if (!project) {
+    const { world, runner } = form(swarm);
+    return { plan: { start: swarm, notes: [...notes, ...problemsIn(world)] }, world, runner };
+  }
+  const stack = scenarioForStack(swarm, project, request, usesDescription && describesNodes(description));
   const { command, leftOut, needsName, builds } = stack;
-  const { exit, messages } = await runDeployment(runner, start, command);
-  if (exit !== 0) throw deploymentError(project, start.imported!.name, messages.at(-1) ?? '');
+  const { name } = stack.start.imported!;
+  const host = stack.start.hosts[0]!.name;
+
+  let trial = form(request.buildsCode ? withOwnCode(stack.start, builds, new Map()) : stack.start);
+  const failed = await tryBuilds(trial.runner, host, builds);
+  const sound = builds.filter(({ image }) => !failed.has(image));
+  if (failed.size > 0) {
+    // The nodes get stand-ins for these images, so that the other services can run.
+    trial = form(withOwnCode(stack.start, builds, failed));
+    await tryBuilds(trial.runner, host, sound);
+  }
+  const { start, world, runner } = trial;
+  const deploy = stackDeployCommand(importedSource(start), loginsFor(sound).length > 0);
+  const { exit, messages } = await runDeployment(runner, start, builds.length > 0 ? deploy : command);
+  if (exit !== 0) throw deploymentError(project, name, messages.at(-1) ?? '');
   await runner.driver.advance(world.now + SETTLING_MICROS);
-  const isBuilt = builds.length > 0;
-  // Stand-ins have run in the place of the code, and their problems say nothing about it.
-  const seen = isBuilt ? [] : problemsIn(world);
   // The page lists the notes as differences, and shows Docker's own warnings in its terminal.
   const warnings = messages.filter((line) => !request.buildsCode || !isIgnoredOption(line));
-  notes.push(...stack.notes, ...warnings, ...seen);
-  const published = world.snapshot().services.flatMap(({ ports }) => ports.map((port) => port.published));
+  // The problems of the user's own code are no differences, and the checklist shows them.
+  notes.push(...stack.notes, ...(builds.length > 0 ? [] : [...warnings, ...problemsIn(world)]));
   const { candidates } = project;
   return {
     plan: {
-      start: request.buildsCode ? withOwnCode(start, builds, published) : start,
+      start,
       command,
-      ...(isBuilt && { isBuilt }),
+      ...(builds.length > 0 && { buildCommands: [...publishCommands(sound), deploy] }),
+      ...(request.buildsCode && {
+        services: await serviceLines(runner, name, builds, failed),
+        dockerfiles: completed?.dockerfiles ?? [],
+        changes: [...changes, ...(completed?.changes ?? [])],
+      }),
       notes,
       ...(needsName && { needsName }),
       ...(leftOut && { leftOut }),

@@ -7,6 +7,7 @@ import { loginEnvironment } from '../../shell/shell.ts';
 import { placeholders } from '../docker-output/imported-objects.ts';
 import { quoted } from '../recreate/swarm-commands.ts';
 import type { Build } from './deploy/builds.ts';
+import { supplySources } from './deploy/copied-sources.ts';
 import { type StackSource, stackDeployCommand } from './deploy/folder-stack.ts';
 import { ownBuilds } from './deploy/own-code.ts';
 import { supplyHosts } from './hosts/supply-hosts.ts';
@@ -38,13 +39,19 @@ export function scenarioForStack(
   const { choices = {}, nodes, seed, stackName } = request;
   const shell = loginEnvironment(swarm.hosts[0]!.name);
   const loaded = loadStack(project, (name) => shell.get(name), request);
-  const { name, variables, suppliedFiles, overrides } = loaded;
+  const { name, variables, overrides } = loaded;
   const externals = supplyExternals(loaded.stack, swarm.requests ?? [], choices);
   const requests = [...(swarm.requests ?? []), ...externals.requests];
   // Collects the files: the user's, those made up for the stack, its overrides, and a script with its variables.
-  const builds = request.buildsCode ? ownBuilds(project.files, loaded.written, project.stackFiles[0]!) : [];
+  const builds = request.buildsCode ? ownBuilds(project.files, loaded.stack, project.stackFiles[0]!) : [];
   const used = request.onlyUsed || project.keptFiles ? usedFiles(project, loaded, swarm.hosts, builds) : null;
   const userFiles = used?.files ?? project.files;
+  const absent = [...(project.unread ?? []), ...(used?.leftOut.credentials ?? []), ...(used?.leftOut.ignored ?? [])];
+  const suppliedSources = supplySources(builds, userFiles, absent, choices);
+  const suppliedFiles = [
+    ...loaded.suppliedFiles,
+    ...suppliedSources.filter(({ id }) => !loaded.suppliedFiles.some((file) => file.id === id)),
+  ];
   const files = new Map([...userFiles, ...suppliedFiles.map((file) => [file.name, file.value] as const)]);
   const addFile = (wanted: string, text: string): string => {
     let key = wanted;

@@ -8,7 +8,9 @@ import type { LeftOut } from '../../protocol/import.ts';
 import type { StartHost } from '../../protocol/start.ts';
 import { nameOf, resolvePath } from '../../shell/os/paths.ts';
 import { HOME } from '../../shell/shell.ts';
+import { type CodeVariables, variablesForCode } from './code-variables.ts';
 import { type Build, prefixOf } from './deploy/builds.ts';
+import { isInSource, isLockFile, requiredSources } from './deploy/copied-sources.ts';
 import { gitIgnores } from './git-ignore.ts';
 import { contentFor, readerOf, usesBySource } from './hosts/supply-binds.ts';
 import type { LoadedStack } from './load-stack.ts';
@@ -17,6 +19,7 @@ import type { Project } from './project.ts';
 import { type Files, folderOf, keyOf } from './project-files.ts';
 import { EXAMPLE_SUFFIXES } from './supply-variables.ts';
 
+const CODE = /\.[cm]?[jt]s$/;
 const CONFIGURATION = /\.(conf|cfg|toml|ya?ml|template|sh)$/;
 
 /**
@@ -39,11 +42,29 @@ export function usedFiles(
     mounts.map(([source]) => source),
   );
   const isIgnored = gitIgnores(project.files);
-  const contexts = builds.map((build) => contextOf(build, project.files));
+  const contexts = builds.map((build) => contextOf(build, project.files, isIgnored));
   const files = new Map<string, string>();
   const leftOutTexts = new Map<string, string>();
   const withheld = new Map<string, Reader[]>();
   const names: Omit<LeftOut, 'texts'> = { unused: [], ignored: [], credentials: [], placeholders: [], variables: [] };
+  const stackValues = new Set(
+    loaded.specs
+      .flatMap(({ TaskTemplate }) => TaskTemplate.ContainerSpec?.Env ?? [])
+      .map((entry) => entry.replace(/^.*?=/, '')),
+  );
+  /** Takes any file, but finds variables only in a `.env` that a build copies along with code that names them. */
+  const codeVariables = (key: string, text: string): CodeVariables['values'] => {
+    const copying = nameOf(key) === '.env' ? contexts.filter((roleOf) => (roleOf(key) ?? 'ignored') !== 'ignored') : [];
+    if (copying.length === 0 || keptFiles.has(key)) return new Map();
+    const sources = [...project.files].flatMap(([other, source]) =>
+      CODE.test(other) && copying.some((roleOf) => roleOf(other) !== null) ? source : [],
+    );
+    const { values, replaced } = variablesForCode(text, sources, stackValues);
+    names.placeholders.push(
+      ...replaced.filter((name) => !loaded.variables.used.has(name)).map((name) => `${key} (${name})`),
+    );
+    return values;
+  };
   for (const [key, text] of project.files) {
     const path = resolvePath(HOME, key);
     const readers = mounts
@@ -52,6 +73,7 @@ export function usedFiles(
         uses.map(readerOf).map(({ service, target }) => ({ service, target: target + path.slice(source.length) })),
       );
     const variables = loaded.variables.files.get(key);
+    const forCode = whole.has(key) || envFiles.has(key) ? new Map<string, string>() : codeVariables(key, text);
     if (whole.has(key)) files.set(key, text);
     // Strips the comments from an `env_file`, because they often hold a previous password.
     else if (envFiles.has(key))
@@ -62,11 +84,13 @@ export function usedFiles(
       const keptNames = new Set(keptText.match(/(?<=^[ \t]*(export +)?)[\w.-]+(?= *[=:])/gm));
       const otherVariables = [...variables].filter(([name]) => !keptNames.has(name));
       const unused = otherVariables.filter(([name]) => !loaded.variables.used.has(name));
-      files.set(key, writeDotEnv(otherVariables.filter(([name]) => loaded.variables.used.has(name))) + keptText);
+      const inUse = otherVariables.filter(([name]) => loaded.variables.used.has(name));
+      files.set(key, writeDotEnv(new Map([...forCode, ...inUse])) + keptText);
       if (nameOf(key) !== '.env') continue;
       leftOutTexts.set(key, writeDotEnv(unused));
-      names.variables.push(...unused.map(([name]) => name));
-    } else {
+      names.variables.push(...unused.flatMap(([name]) => (forCode.has(name) ? [] : name)));
+    } else if (forCode.size > 0) files.set(key, writeDotEnv(forCode));
+    else {
       const roles = contexts.flatMap((roleOf) => roleOf(key) ?? []);
       const isUnused = readers.length === 0 && roles.length === 0;
       const isSkipped = isIgnored(key) || (readers.length === 0 && !roles.includes('source'));
@@ -99,10 +123,18 @@ export function usedFiles(
 }
 
 /** Returns a function that says what a file is to a build. It gives null for a file outside the context. */
-function contextOf(build: Build, files: Files): (key: string) => 'instructions' | 'source' | 'ignored' | null {
+function contextOf(
+  build: Build,
+  files: Files,
+  isGitIgnored: (key: string) => boolean,
+): (key: string) => 'instructions' | 'source' | 'ignored' | null {
   const prefix = prefixOf(build);
   const { ignores, buildFiles } = ignoreRulesOf(build.dockerfile.slice(prefix.length), (path) =>
     files.get(prefix + path),
+  );
+  // The build would fail without these, although they are not for the repository.
+  const needed = requiredSources(build, files).filter((source) =>
+    [...files.keys()].every((key) => !isInSource(key, source) || isGitIgnored(key)),
   );
   return (key) => {
     if (key === build.dockerfile) return 'instructions';
@@ -111,7 +143,8 @@ function contextOf(build: Build, files: Files): (key: string) => 'instructions' 
     if (buildFiles.includes(path)) return 'instructions';
     // The build reports an invalid pattern. Until it is fixed, any file may be meant.
     const isIgnored = tryParse(() => ignores(path));
-    return isIgnored.ok && !isIgnored.value ? 'source' : 'ignored';
+    if (!isIgnored.ok || isIgnored.value) return 'ignored';
+    return isLockFile(key) || needed.some((source) => isInSource(key, source)) ? 'instructions' : 'source';
   };
 }
 

@@ -107,6 +107,16 @@ export async function buildAndDeploy(first: readonly string[] = [], last: readon
   return false;
 }
 
+/** Builds and deploys a new import with the commands that it was tried with. */
+export async function deployWith(commands: readonly string[]): Promise<void> {
+  set({ isRunning: true });
+  try {
+    await typeAll(place().host, commands);
+  } finally {
+    set({ isRunning: false });
+  }
+}
+
 /** Runs a need's command and goes on. An edit is only put into the editor, for the user to read first. */
 export function supplyNeed({ command, edit }: ProjectNeed): void {
   if (command) return void buildAndDeploy([command]);

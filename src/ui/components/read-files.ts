@@ -20,6 +20,8 @@ export interface ReadFiles {
   name?: string;
   /** One phrase for each reason, such as "film.mp4 (over 500 kB)". */
   skipped: string[];
+  /** The paths of the skipped files, without those in skipped folders. */
+  unread: string[];
 }
 
 type Reason = 'folder' | 'undecoded' | 'large' | 'unreadable' | 'limit';
@@ -58,6 +60,7 @@ export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFile
   return {
     files: Object.fromEntries(texts),
     ...(name && { name }),
+    unread: [...skipped].flatMap(([reason, paths]) => (reason === 'folder' ? [] : [...paths])),
     skipped: [...skipped].map(([reason, paths]) => describeSkipped(reason, [...paths])),
   };
 }

@@ -64,7 +64,7 @@ function editing(folder: Folder, found: FolderStack, label: string, edits: Edit[
 }
 
 /** Returns true for an image that nobody can push: it has no name, or one of Docker Hub's official images. */
-function lacksRegistry({ image }: Build): boolean {
+export function lacksRegistry({ image }: Build): boolean {
   const reference = parseImageReference(image);
   return image === '' || (reference?.domain === 'docker.io' && reference.path.startsWith('library/'));
 }
@@ -124,13 +124,17 @@ export function loginsFor(builds: readonly Build[]): { domain: string; user: str
 export const loginCommand = ({ domain, user }: { domain: string; user: string }): string =>
   `docker login -u ${user}${domain === 'docker.io' ? '' : ` ${domain}`}`;
 
+/** A simulated registry takes any password. */
+export const simulatedLogin = (login: { domain: string; user: string }): string =>
+  `echo secret | ${loginCommand(login)} --password-stdin`;
+
 function loginNeed(builds: readonly Build[], { isLoggedIn }: Surroundings): ProjectNeed | undefined {
   const login = loginsFor(builds).find(({ domain }) => !isLoggedIn(domain));
   if (!login) return undefined;
   const { image } = login;
   return {
     text: t`Pushing ${image} needs a login. Its registry is simulated and takes any password:`,
-    command: `echo secret | ${loginCommand(login)} --password-stdin`,
+    command: simulatedLogin(login),
   };
 }
 

@@ -118,7 +118,7 @@ test.each([
 ])('a dropped application with %s runs its own code, without its credentials', async (_, more) => {
   const files = { 'server.js': program(), '.gitignore': 'notes.txt\n', 'notes.txt': 'mine', id_rsa: 'key', ...more };
   const { plan } = await connect()({ call: 'read-import', name: 'shop', files, onlyUsed: true, buildsCode: true });
-  expect(plan).toMatchObject({ isBuilt: true, leftOut: { ignored: ['notes.txt'], credentials: ['id_rsa'] } });
+  expect(plan).toMatchObject({ leftOut: { ignored: ['notes.txt'], credentials: ['id_rsa'] } });
   const user = await projectUser(plan.start, '');
   expect(await user.deploy()).toEqual([]);
   expect(await user.run('curl -s node3:8080')).toBe('Hello');

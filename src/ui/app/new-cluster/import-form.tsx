@@ -1,31 +1,24 @@
 /** The form in which the user reviews an imported stack or swarm, before it replaces the cluster. */
 
 import { plural, t } from '@lingui/core/macro';
-import { type FormEvent, type JSX, useEffect, useId, useRef } from 'react';
-import type { LeftOut } from '../../../protocol/import.ts';
+import { Trans } from '@lingui/react/macro';
+import { Rocket } from 'lucide-react';
+import { type FormEvent, type JSX, useEffect, useRef } from 'react';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { Button } from '../../components/button.tsx';
-import { fieldClass } from '../../components/control-classes.ts';
 import { Checkbox } from '../../components/fields.tsx';
-import { NameList, type NameRow } from '../../components/name-list.tsx';
+import { isAutosaved } from '../../state/activity/first-record.ts';
 import { useDialog } from '../../state/dialog.ts';
-import { AssumptionList } from './assumption-list.tsx';
 import { Differences } from './differences.tsx';
 import { FormFooter } from './form-footer.tsx';
-import {
-  backToOpen,
-  chooseAssumptions,
-  chooseMerging,
-  chooseStack,
-  confirmImport,
-  renameStack,
-  type Source,
-  useImport,
-} from './import-state.ts';
+import { ImportDetails, NameField } from './import-details.tsx';
+import { backToOpen, chooseMerging, chooseStack, confirmImport, openAlternative, useImport } from './import-state.ts';
+import { LinkSelect } from './link-select.tsx';
 import { useOpenDialog } from './open-state.ts';
+import { ServiceList } from './service-list.tsx';
 
 export function ImportForm(): JSX.Element {
-  const { source, plan } = useImport();
+  const { plan, source } = useImport();
   const activity = useOpenDialog((state) => state.progressText);
   const failure = useDialog((state) => state.failure);
   const confirm = useRef<HTMLButtonElement>(null);
@@ -37,53 +30,81 @@ export function ImportForm(): JSX.Element {
     event.preventDefault();
     if (plan && !activity) void confirmImport(plan);
   };
-  const hint = plan ? t`This replaces the cluster that is running now.` : t`Your files stay in this browser.`;
+  const isSwarm = plan !== null && !plan.start.imported;
+  const kept = isAutosaved()
+    ? t`Your present cluster stays under My work.`
+    : t`This replaces the cluster that is running now.`;
   return (
     <form onSubmit={submit}>
-      {source && <SourceSummary source={source} />}
-      <NameField />
-      {plan && <Review plan={plan} />}
-      <FormFooter failure={failure} hint={activity || hint}>
-        <Button onClick={backToOpen}>{t`Back`}</Button>
-        <Button ref={confirm} type="submit" variant="primary" aria-busy={activity !== ''} disabled={!plan}>
-          {plan?.notes.length ? t`Import anyway` : t`Import`}
+      {isSwarm ? (
+        <>
+          <h3 className="text-large font-bold wrap-anywhere">{plan.start.title}</h3>
+          {plan.notes.length > 0 && <Differences notes={plan.notes} className="border-t border-line pt-2" />}
+        </>
+      ) : (
+        <StackReview plan={plan} />
+      )}
+      {source?.alternatives && (
+        <button
+          type="button"
+          onClick={openAlternative}
+          className="py-1 text-small text-accent hover:underline phone:min-h-11"
+        >
+          {source.alternatives.label}
+        </button>
+      )}
+      <FormFooter failure={failure} hint={activity || (plan ? kept : '')}>
+        <Button variant="quiet" onClick={backToOpen}>{t`Back`}</Button>
+        <Button
+          ref={confirm}
+          type="submit"
+          variant="primary"
+          size="large"
+          {...(!isSwarm && { icon: Rocket })}
+          aria-busy={activity !== ''}
+          disabled={!plan}
+        >
+          {!isSwarm
+            ? plan?.buildCommands
+              ? t`Build and deploy`
+              : t`Deploy`
+            : plan.notes.length > 0
+              ? t`Import anyway`
+              : t`Import`}
         </Button>
       </FormFooter>
     </form>
   );
 }
 
-/** Says what was read and from where, and lets the user choose among several stacks. */
-function SourceSummary({ source: { files, name, host, stacks, skipped = [] } }: { source: Source }): JSX.Element {
-  const stack = useImport((state) => state.stack);
-  const merges = useImport((state) => state.merges);
-  const group = useId();
+/** Without a plan, the chosen stack is being tried or was refused, and another can be chosen. */
+function StackReview({ plan }: { plan: ImportPlan | null }): JSX.Element {
+  const { source, stack, merges } = useImport();
+  const { stacks = [], host } = source ?? {};
   const further = stacks[stack ?? 0]?.slice(1).join(', ');
-  const read = plural(Object.keys(files).length, { one: '# file', other: '# files' });
-  const origin = host ?? name;
-  const list = skipped.join('; ');
+  const files =
+    stacks.length > 1 ? (
+      <LinkSelect
+        name={t`Stack file`}
+        value={String(stack)}
+        options={stacks.map((paths, index) => [
+          String(index),
+          (index === stack && !merges ? paths.slice(0, 1) : paths).join(' + '),
+        ])}
+        onChange={(index) => void chooseStack(Number(index))}
+      />
+    ) : (
+      <span translate="no">{(plan?.start.imported?.stackFiles ?? stacks[0])?.join(' + ')}</span>
+    );
+  const count = plan?.services ? plural(plan.services.length, { one: '# service', other: '# services' }) : t`A stack`;
   return (
-    <div className="my-2 wrap-anywhere">
-      <p className="text-small text-t2">
-        {origin ? t`Read ${read} from ${origin}.` : t`Read ${read}.`} {list && t`Skipped: ${list}.`}
+    <>
+      <p className="-mt-2 text-small text-t2 wrap-anywhere">
+        <Trans>
+          {count}, from {files}.
+        </Trans>{' '}
+        {host ? t`The stack came from ${host}.` : t`Nothing is uploaded.`}
       </p>
-      {stacks.length > 1 && (
-        <fieldset className="mt-2 min-w-0">
-          <legend className="font-[650]">{t`Choose a stack`}</legend>
-          <div className="max-h-28 overflow-y-auto px-1">
-            {stacks.map((paths, index) => (
-              <label
-                key={paths.join()}
-                translate="no"
-                className="flex items-center gap-2 py-1 font-mono text-small phone:min-h-11"
-              >
-                <input type="radio" name={group} checked={index === stack} onChange={() => void chooseStack(index)} />
-                {paths.join(' + ')}
-              </label>
-            ))}
-          </div>
-        </fieldset>
-      )}
       {further && (
         <div className="mt-2">
           <Checkbox checked={merges} onChange={(isOn) => void chooseMerging(isOn)} className="gap-2 phone:min-h-11">
@@ -92,73 +113,19 @@ function SourceSummary({ source: { files, name, host, stacks, skipped = [] } }: 
           <p className="pl-6 text-small text-t2">{t`docker stack deploy reads only the files that you name with -c.`}</p>
         </div>
       )}
-    </div>
-  );
-}
-
-/** The field for the stack's name. It stays while a name is rejected, so that it can be corrected. */
-function NameField(): JSX.Element | null {
-  const name = useImport(({ stackName, plan }) => stackName ?? plan?.start.imported?.name);
-  const [id, hintId] = [useId(), useId()];
-  if (name === undefined) return null;
-  const prefix = `${name.trim()}_`;
-  return (
-    <div className="my-2 flex flex-wrap items-center gap-x-2">
-      <label htmlFor={id} className="font-[650]">{t`Stack name`}</label>
-      <input
-        id={id}
-        required
-        maxLength={61}
-        autoCapitalize="none"
-        autoComplete="off"
-        spellCheck={false}
-        aria-describedby={hintId}
-        value={name}
-        onChange={({ target }) => renameStack(target.value)}
-        className={`${fieldClass} h-8 w-64 max-w-full font-mono phone:h-11`}
-      />
-      <p id={hintId} className="w-full text-small text-t2 wrap-anywhere">
-        {t`Each service's name begins with “${prefix}”. Your files may rely on that.`}
-      </p>
-    </div>
-  );
-}
-
-function Review({ plan: { start, notes, leftOut } }: { plan: ImportPlan }): JSX.Element {
-  const choices = useImport((state) => state.choices);
-  const { stackFiles = [], assumptions = [] } = start.imported ?? {};
-  const name = useImport(({ stackName }) => stackName?.trim()) || start.imported?.name;
-  const from = stackFiles.join(' + ');
-  return (
-    <>
-      <h3 className="text-large font-bold wrap-anywhere">{name ? t`Stack ${name}, from ${from}` : start.title}</h3>
-      {name && (
-        <p className="mb-2 text-t2">
-          {assumptions.length > 0
-            ? t`It needs things that its files do not contain. These are assumed, and you can change them now or later.`
-            : t`Nothing had to be assumed.`}
-        </p>
+      {plan ? (
+        <>
+          <ServiceList lines={plan.services ?? []} dockerfiles={plan.dockerfiles ?? []} />
+          {plan.changes?.map((change) => (
+            <p key={change} className="mt-3 text-small wrap-anywhere">
+              {change}
+            </p>
+          ))}
+          <ImportDetails plan={plan} />
+        </>
+      ) : (
+        <NameField />
       )}
-      <AssumptionList assumptions={assumptions} choices={choices} onChange={chooseAssumptions} />
-      {leftOut && <LeftOutList leftOut={leftOut} />}
-      {notes.length > 0 && <Differences notes={notes} className="border-t border-line pt-2" />}
     </>
-  );
-}
-
-function LeftOutList({ leftOut }: { leftOut: LeftOut }): JSX.Element | null {
-  const rows: NameRow[] = [
-    [t`Possible credentials`, leftOut.credentials],
-    [t`Named in .gitignore or .dockerignore`, leftOut.ignored],
-    [t`Replaced by a placeholder`, leftOut.placeholders],
-    [t`Unused variables`, leftOut.variables],
-    [t`Unused files`, leftOut.unused],
-  ];
-  if (rows.every(([, names]) => names.length === 0)) return null;
-  return (
-    <div className="border-t border-line py-2">
-      <p className="text-small font-semibold">{t`Left out, and neither saved nor shared:`}</p>
-      <NameList name={t`Left out`} rows={rows} />
-    </div>
   );
 }

@@ -16,7 +16,14 @@ import { noteLinkedStack } from '../../state/sharing-choice.ts';
 import type { Choices } from './assumption-list.tsx';
 import { fetchStack } from './fetch-stack.ts';
 import { openPlan, readPlan } from './open-plan.ts';
-import { cancelOpenStep, enterOpenText, runOpenStep, showOpenProgress } from './open-state.ts';
+import {
+  type Answer,
+  askQuestion,
+  cancelOpenStep,
+  enterOpenText,
+  runOpenStep,
+  showOpenProgress,
+} from './open-state.ts';
 
 /** Files that were chosen, dropped or fetched. */
 export interface Source {
@@ -25,7 +32,10 @@ export interface Source {
   /** Each stack's files, in the order of `docker stack deploy -c`. Empty: the importer finds them. */
   stacks: readonly (readonly string[])[];
   skipped?: readonly string[];
+  unread?: readonly string[];
   host?: string;
+  /** The other things that a project's folder can be opened as, and the label of the link to them. */
+  alternatives?: { label: string; answers: readonly Answer[] };
 }
 
 interface ImportState {
@@ -37,12 +47,22 @@ interface ImportState {
   merges: boolean;
   /** Null until the user changes the name. */
   stackName: string | null;
+  /** The user's choice of a Dockerfile, by service. */
+  dockerfiles: Choices;
   plan: ImportPlan | null;
   choices: Choices;
 }
 
 const NO_PLAN = { plan: null, choices: {} };
-const EMPTY_STATE: ImportState = { ...NO_PLAN, text: '', source: null, stack: null, merges: true, stackName: null };
+const EMPTY_STATE: ImportState = {
+  ...NO_PLAN,
+  text: '',
+  source: null,
+  stack: null,
+  merges: true,
+  stackName: null,
+  dockerfiles: {},
+};
 
 export const useImport = create<ImportState>()(() => EMPTY_STATE);
 const { getState: get, setState: set } = useImport;
@@ -78,13 +98,15 @@ export function backToOpen(): void {
 }
 
 function buildRequest(): ImportRequest {
-  const { text, source, stack, merges, stackName, choices } = get();
+  const { text, source, stack, merges, stackName, dockerfiles, choices } = get();
   const stackFiles = stack === null ? undefined : source?.stacks[stack]?.slice(0, merges ? undefined : 1);
   return {
     choices,
+    dockerfiles,
     mergesOverride: merges,
     ...(stackName !== null && { stackName: stackName.trim() }),
     ...(source && { files: source.files, onlyUsed: true }),
+    ...(source?.unread && { unread: source.unread }),
     ...(source?.name && { name: source.name }),
     ...(stackFiles ? { stackFiles } : { text }),
   };
@@ -120,19 +142,19 @@ export async function importText(text: string, signal: AbortSignal): Promise<unk
 }
 
 /** Imports files. `text` is empty, or a pasted stack file that needs them, or a description of their swarm. */
-export async function importFiles(read: ReadFiles, text: string, signal: AbortSignal): Promise<false> {
+export async function importFiles(
+  read: ReadFiles & Pick<Source, 'alternatives'>,
+  text: string,
+  signal: AbortSignal,
+): Promise<false> {
   const list = read.skipped.join('; ');
   if (Object.keys(read.files).length === 0) throw new Error(t`Skipped: ${list}.`);
   set({ text, source: { ...read, stacks: [] }, stack: null, merges: false });
-  // A stack file may be incomplete without its override. If it fails with that too, the second error is shown.
-  const plan = await planImport(signal).catch(() => {
-    signal.throwIfAborted();
-    set({ merges: true });
-    return planImport(signal);
-  });
+  const plan = await planImport(signal);
   const stacks = plan.candidates ?? [];
-  const merges = (plan.start.imported?.stackFiles.length ?? 0) > 1;
-  set({ source: { ...read, stacks }, stack: stacks.length > 0 ? 0 : null, merges });
+  const { stackFiles = [] } = plan.start.imported ?? {};
+  const stack = stacks.findIndex((paths) => stackFiles.every((path, at) => path === paths[at]));
+  set({ source: { ...read, stacks }, stack: stack < 0 ? null : stack, merges: stackFiles.length > 1 });
   return showReview(plan);
 }
 
@@ -143,13 +165,32 @@ export const chooseAssumptions = (choices: Choices): void => set({ choices });
 
 /** Chooses one of the source's stacks. Its further files are merged, unless an override file is among them. */
 export function chooseStack(stack: number): Promise<void> {
-  set({ stack, merges: !get().source?.stacks[stack]?.slice(1).some(isOverrideName) });
+  set({ stack, dockerfiles: {}, merges: !get().source?.stacks[stack]?.slice(1).some(isOverrideName) });
   return reviewAgain();
 }
 
 export function chooseMerging(merges: boolean): Promise<void> {
-  set({ merges });
+  set({ merges, dockerfiles: {} });
   return reviewAgain();
+}
+
+/** An empty path leaves the service unbuilt. The review stays meanwhile, and as it was if the choice is refused. */
+export function chooseDockerfile(service: string, path: string): Promise<void> {
+  const dockerfiles = { ...get().dockerfiles, [service]: path };
+  return runOpenStep(t`Trying it on a separate cluster…`, async (signal) => {
+    const plan = await readPlan({ ...buildRequest(), choices: {}, dockerfiles });
+    signal.throwIfAborted();
+    set({ dockerfiles });
+    return showReview(plan);
+  });
+}
+
+/** Leaves the review for what else the folder can be opened as. */
+export function openAlternative(): void {
+  const { answers } = get().source!.alternatives!;
+  forgetSource();
+  if (answers.length > 1) askQuestion(t`What do you want to open?`, answers);
+  else void runOpenStep(t`Loading…`, answers[0]!.step);
 }
 
 async function fetchAndReview(addresses: readonly string[], name: string | null, signal: AbortSignal) {

@@ -7,7 +7,7 @@ import type { ImportRequest } from '../../../protocol/import.ts';
 import type { Start } from '../../../protocol/start.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { requestOf } from '../../../stacks/docker-output/request-of.ts';
-import { buildAndDeploy } from '../../actions/project.ts';
+import { deployWith } from '../../actions/project.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { waitForCommandEnd } from '../../state/command-ends.ts';
@@ -57,14 +57,15 @@ export async function readPlanAgain(
 
 /** Loads the plan's cluster and deploys its stack. `seenNotes` is null if the user has reviewed nothing. */
 export async function openPlan(
-  { start, command, isBuilt, notes, leftOut, web }: ImportPlan,
+  { start, command, buildCommands, notes, leftOut, web }: ImportPlan,
   seenNotes: readonly string[] | null,
   host?: string,
 ): Promise<void> {
+  const isBuilt = buildCommands !== undefined;
   await loadScenario(start, { clients: web ? { web } : false });
   const hasWorkspace = isBuilt || (start.imported !== undefined && seenNotes !== null && !isPhoneNow());
   if (hasWorkspace) await openWorkspace({ host: start.hosts[0]!.name, folder: '~' });
-  if (isBuilt) void buildAndDeploy();
+  if (isBuilt) void deployWith(buildCommands);
   else if (command) {
     const deployment = waitForCommandEnd(start.hosts[0]!.name, command);
     noteDeployment(deployment);

@@ -23,11 +23,18 @@ export default function OpenDialog(): JSX.Element {
   const failure = useDialog((state) => state.failure);
   const question = useOpenDialog((state) => state.question);
   const isReview = useImport(({ plan, source }) => plan !== null || Boolean(source?.stacks.length));
+  const stackName = useImport(
+    ({ plan, stackName, source }) => stackName?.trim() || (plan?.start.imported?.name ?? source?.name),
+  );
   useEffect(() => void (canReplace && importLinkedStack()), [canReplace]);
 
   return (
     <>
-      <Dialog title={t`Open`} onClose={closeDialog} width={isReview ? 'w-[860px]' : 'w-[760px]'}>
+      <Dialog
+        title={(isReview && stackName) || t`Open`}
+        onClose={closeDialog}
+        width={isReview ? 'w-[800px]' : 'w-[760px]'}
+      >
         {!canReplace ? (
           <Failure message={failure || t`This page shows a real swarm, so it imports no stack.`} />
         ) : isReview ? (

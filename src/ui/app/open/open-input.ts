@@ -82,9 +82,30 @@ export function openFiles(pendingFiles: Promise<ChosenFile[]> | ChosenFile[]): v
     const found = onlyFile ? foundInOnlyFile : recogniseFolder(folder.files);
     // A pasted stack file may need these files.
     if (found.length === 0 && typedTextOfKind('stack')) return importFiles(folder, typedTextOfKind('stack'), signal);
-    return openOneOf(found, { folder }, signal);
+    const isProject = !onlyFile && found[0]?.kind === 'stack';
+    return isProject ? openProject(folder, found.slice(1), signal) : openOneOf(found, { folder }, signal);
   });
 }
+
+/** Reviews a project without a question, and keeps a link to the `others` that it holds, such as its README. */
+async function openProject(folder: ReadFiles, others: readonly Recognised[], signal: AbortSignal): Promise<false> {
+  const answers = others.map((one) => answerFor(one, { folder }));
+  const isSheet = others.every(({ kind }) => kind === 'sheet');
+  const label = isSheet ? t`Open it as a lab sheet instead` : t`Open something else in this folder`;
+  const read = { ...folder, ...(answers.length > 0 && { alternatives: { label, answers } }) };
+  try {
+    return await importFiles(read, typedTextOfKind('swarm'), signal);
+  } catch (error) {
+    // The stack file of a tutorial may be faulty on purpose.
+    if (!signal.aborted && answers.length > 0) askQuestion(t`Its stack is refused. You can still open this:`, answers);
+    throw error;
+  }
+}
+
+const answerFor = (found: Recognised, origin: Origin): Answer => ({
+  ...describe(found),
+  step: (signal) => openRecognised(found, origin, signal),
+});
 
 /** Returns true for a file that the open lab sheet may need on its hosts. */
 const isSheetMaterial = ({ kind, text }: Recognised): boolean =>
@@ -125,7 +146,7 @@ function openOneOf(found: readonly Recognised[], origin: Origin, signal: AbortSi
   if (found.length > 0)
     return askQuestion(
       [...(tooManyPagesText ? [tooManyPagesText] : []), t`What do you want to open?`].join(' '),
-      found.map((one) => ({ ...describe(one), step: (next) => openRecognised(one, origin, next) })),
+      found.map((one) => answerFor(one, origin)),
     );
   const list = origin.folder?.skipped.join('; ');
   const refusal =
