@@ -2,10 +2,10 @@
 import { behaviourOf } from '../docker/behaviour/labels.ts';
 import type { Image } from '../engine/runtime/container.ts';
 import type { ProgramContext } from '../engine/runtime/program.ts';
+import { MAX_DEPENDENCY_BYTES } from '../protocol/dependencies.ts';
 import type { StandInReason } from '../protocol/stand-in-reason.ts';
 import { baseName } from './catalogue/image-tools.ts';
 import { isPlainServer, originOf } from './catalogue/metadata.ts';
-import { PACKAGES } from './node/bridge.ts';
 import { whyStandIn } from './node/plan.ts';
 
 /** The commands and base images that give a language away. */
@@ -50,13 +50,20 @@ export function explainStandIn(
   return { reason, clause: reasonClause(reason) };
 }
 
+const PACKAGE_TROUBLES = {
+  missing: 'is not built in. Run `npm install` in your folder, and drop it again',
+  mongodb: 'is for MongoDB, which is not simulated',
+  native: 'has compiled code, and only JavaScript runs here',
+  'too-large': `does not fit into the ${MAX_DEPENDENCY_BYTES / 1e6} MB that a project's packages may take`,
+};
+
 /** Returns a clause that can follow "because". */
 export function reasonClause(reason: StandInReason): string {
   switch (reason.is) {
     case 'language':
       return `${reason.name ?? 'its program'} does not run here. Only programs for Node.js, shell scripts and simple PHP or Flask pages do`;
     case 'package':
-      return `the package ${reason.name} is not simulated. These are: ${PACKAGES.join(', ')}`;
+      return `the package ${reason.name} ${PACKAGE_TROUBLES[reason.why ?? 'missing']}`;
     case 'command':
       return `"${reason.command}" is not simulated. Start your program with "node FILE" or "npm start"`;
     case 'missing-file':

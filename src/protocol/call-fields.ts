@@ -7,7 +7,7 @@ import type { Fault } from './faults.ts';
 import type { ImportRequest } from './import.ts';
 import { SAVED_VIEW_KEY } from './saved-view-key.ts';
 import type { Start } from './start.ts';
-import { startSchema, stringRecord } from './start-schema.ts';
+import { dependenciesSchema, startSchema, stringRecord } from './start-schema.ts';
 
 /** Gives a field its named type, where the schema checks only what the session could not survive. */
 export const typed = <Value>(schema: v.GenericSchema): v.GenericSchema<unknown, Value> =>
@@ -94,6 +94,7 @@ export const webRoute = v.object({ port, host: text, path: text, tls: flag });
 export const importRequest: FieldSchemas<ImportRequest> = {
   text: v.optional(text),
   files: v.optional(stringRecord),
+  dependencies: v.optional(dependenciesSchema),
   stackFiles: v.optional(v.array(text)),
   name: v.optional(text),
   stackName: v.optional(text),

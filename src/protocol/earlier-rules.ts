@@ -5,7 +5,7 @@
 import type { Start } from './start.ts';
 
 /** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
-export const ENGINE_VERSION = 18;
+export const ENGINE_VERSION = 19;
 
 /** Each earlier rule, with the first version that no longer had it. Saved work holds these names. */
 const ENDED_IN = {
@@ -73,6 +73,8 @@ const ENDED_IN = {
    * PostgreSQL called every shutdown smart.
    */
   lenientConnections: 18,
+  /** A stand-in played a program that needed `tsc`, `ts-node`, `tsx`, `npx`, or an option of `nodemon`. */
+  noTools: 19,
 } as const;
 
 /** The background clients' timeout under `impatientClients`. */

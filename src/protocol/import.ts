@@ -1,11 +1,15 @@
 /** The types for importing a stack or swarm: the user's input, and what is assumed for it. See `docs/your-stack.md`. */
 import type { Execution } from './execution.ts';
 
+import type { Dependencies } from './dependencies.ts';
+
 export interface ImportRequest {
   /** Pasted text: a Compose file, docker's output, or both. */
   text?: string;
   /** Chosen files by path, with `/` between folders. The stack files are among them, unless `text` is one. */
   files?: Readonly<Record<string, string>>;
+  /** The packages from the folder's `node_modules`. */
+  dependencies?: Dependencies;
   /** The stack files' paths, in the order of `docker stack deploy -c`. Absent: they are found by name and content. */
   stackFiles?: readonly string[];
   /** The file, folder or address after which the stack is named. Absent: its first stack file, or `pasted`. */
@@ -123,7 +127,7 @@ export interface ImportedStack {
   /** The keys of `Start.files` that the user gave. The others were supplied. */
   ownFiles: readonly string[];
   /** The rest of the request. Its `text` is only the description of the swarm. */
-  request: Omit<ImportRequest, 'files' | 'stackFiles'>;
+  request: Omit<ImportRequest, 'files' | 'stackFiles' | 'dependencies'>;
 }
 
 export interface DeployOptions {

@@ -2,8 +2,8 @@
 export type StandInReason =
   /** It is not JavaScript for Node.js. */
   | { readonly is: 'language'; readonly name?: string }
-  /** It uses an installed package that is not simulated. */
-  | { readonly is: 'package'; readonly name: string }
+  /** It uses a package that cannot be loaded. Without `why`, that is neither built in nor in the project's `node_modules`. */
+  | { readonly is: 'package'; readonly name: string; readonly why?: 'mongodb' | 'native' | 'too-large' }
   /** It starts with more than `node FILE`, such as `pm2-runtime app.js`. */
   | { readonly is: 'command'; readonly command: string }
   /** Its file is missing, but may come from a build step that was left out, or from a host's folder. */

@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot';
+import { type Dependencies, MAX_DEPENDENCY_BYTES } from './dependencies.ts';
 import { ASSUMPTION_KINDS, type ImportedStack } from './import.ts';
 import { isRecord } from './is-record.ts';
 import { type Decisions, MAX_DECISIONS, MAX_DRAW_POSITION } from './replay.ts';
@@ -82,6 +83,25 @@ const host = v.object({
   poweredOff: optional(flag),
 });
 
+export const dependenciesSchema: v.GenericSchema<Dependencies> = v.pipe(
+  v.object({
+    packages: list(
+      v.object({
+        ...v.entriesFromList(['name', 'version', 'archive'], text),
+        ...v.entriesFromList(['isNative', 'isOwn'], optional(v.literal(true))),
+        needs: list(text),
+        commands: optional(stringRecord),
+        bytes: count(),
+      }),
+    ),
+    trees: list(v.object({ places: recordOf(count(), 'values are indexes'), tooLarge: list(text) })),
+  }),
+  v.check(({ packages }) => packages.reduce((sum, { bytes }) => sum + bytes, 0) <= MAX_DEPENDENCY_BYTES),
+  v.check(({ packages, trees }) =>
+    trees.every(({ places }) => Object.values(places).every((at) => at < packages.length)),
+  ),
+);
+
 /** Files, storage and plugins that every host has, beyond those of a fresh host. */
 const provisions = v.object({
   /** Texts by absolute path. Null is a directory. */
@@ -97,6 +117,8 @@ const provisions = v.object({
   logPlugins: optional(list(text)),
   /** The images that are already pulled. */
   images: optional(list(text)),
+  /** The packages that `npm install` finds, besides those that are built in. */
+  dependencies: optional(dependenciesSchema),
 });
 
 /** The state that a service's last update left. Its specs have the form of the request's body. */

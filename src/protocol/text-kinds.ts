@@ -13,6 +13,7 @@
  * | `request`, `visit` | a request to a server in the cluster, from a shell or from the Browser | the host |
  * | `refusal` | a request that Docker has not accepted, or a command's error | |
  * | `line` | a typed line | |
+ * | `packages` | the names and versions of those from `node_modules`, and the files of the user's own | |
  */
 export const TEXT_KINDS = [
   'argument',
@@ -32,6 +33,7 @@ export const TEXT_KINDS = [
   'visit',
   'refusal',
   'line',
+  'packages',
 ] as const;
 export type TextKind = (typeof TEXT_KINDS)[number];
 

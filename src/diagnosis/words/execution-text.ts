@@ -1,5 +1,6 @@
 /** Words how a service is played, for the page. `images/stand-in-reason.ts` has the same reasons for logs. */
 import { t } from '@lingui/core/macro';
+import { MAX_DEPENDENCY_BYTES } from '../../protocol/dependencies.ts';
 import type { Imitation } from '../../protocol/execution.ts';
 import type { StandInReason } from '../../protocol/stand-in-reason.ts';
 
@@ -12,7 +13,11 @@ export function standInReasonText(reason: StandInReason): string {
     }
     case 'package': {
       const { name } = reason;
-      return t`The package ${name} is not simulated.`;
+      const megabytes = MAX_DEPENDENCY_BYTES / 1e6;
+      if (reason.why === 'mongodb') return t`The package ${name} is for MongoDB, which is not simulated.`;
+      if (reason.why === 'native') return t`The package ${name} has compiled code, and only JavaScript runs here.`;
+      if (reason.why) return t`The package ${name} does not fit into the ${megabytes} MB that packages may take.`;
+      return t`The package ${name} is not built in. Run “npm install” in your folder, and drop it again.`;
     }
     case 'command': {
       const { command } = reason;

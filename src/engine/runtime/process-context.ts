@@ -42,6 +42,7 @@ export interface ProcessesHost {
   finishesOn(container: Container, signal: string, target: SignalTarget): boolean;
   allocate(container: Container, bytes: number, isExec: boolean): boolean;
   architecture(): string;
+  dependencies(): ProgramContext['dependencies'];
   capacity: NonNullable<ProgramContext['capacity']>;
   written(
     container: Container,
@@ -149,6 +150,10 @@ export class ProcessContext implements ProgramContext {
 
   compute(kind: string, connection: number | null): boolean {
     return this.runner.host.cpu.take(this.container, { timer: `${this.process.number}/${kind}` }, connection);
+  }
+
+  get dependencies(): ProgramContext['dependencies'] {
+    return this.runner.host.dependencies();
   }
 
   get architecture(): string {

@@ -5,6 +5,7 @@
  */
 
 import type { CommandFact } from '../../protocol/command-report.ts';
+import type { Dependencies } from '../../protocol/dependencies.ts';
 import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Execution } from '../../protocol/execution.ts';
@@ -74,6 +75,8 @@ export interface ProgramContext {
   capacity?(): { cpus: number; memoryBytes: number };
   /** Asks for this much memory. Returns false if the kernel kills the caller instead, which must then end with 137. */
   allocate(bytes: number): boolean;
+  /** The packages that the scenario has brought along. */
+  readonly dependencies?: Dependencies | undefined;
   /** The images that a registry in this container has, as `name:tag`. */
   readonly pushed: readonly string[];
   /** The swarm's store, as a mounted `docker.sock` exposes it. Null unless this machine is a manager. Reading it is a request. */

@@ -159,6 +159,7 @@ export class Runtime {
       files: (container) => this.filesOf(container, true),
       allocate: (container, bytes, isExec) => this.allocate(container, bytes, isExec),
       architecture: () => host.architecture(),
+      dependencies: () => host.outside.provisions.dependencies,
       capacity: () => ({ cpus: host.cpus(), memoryBytes: host.memoryBytes() }),
       pushed: (container) =>
         this.images.pushed([{ config: container.config, files: this.filesOf(container) }]).map(([name]) => name),

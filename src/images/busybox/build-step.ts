@@ -198,8 +198,10 @@ class BuildStep {
           const error =
             (apt ? apt.text : null) ??
             npmFailure(outer, words, (path) => knowledge.knowsProjectFile(outer.files.realPath(path)), commands) ??
-            installPackages({ files: outer.files, config: { env, mounts: [] } }, words, (names) =>
-              this.notes.add(`not simulated, and assumed to exist: the packages ${names.join(', ')}.`),
+            installPackages(
+              { files: outer.files, dependencies: outer.dependencies, config: { env, mounts: [] } },
+              words,
+              (names) => this.notes.add(`not simulated, and assumed to exist: the packages ${names.join(', ')}.`),
             );
           const named = installationOf(words)?.named;
           const hasPackages = named !== undefined && (named.length > 0 || outer.files.stat('package.json') !== null);

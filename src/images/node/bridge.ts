@@ -24,6 +24,10 @@ export interface Native {
   hash(algorithm: string, data: Uint8Array | string): Uint8Array;
   /** Takes `KeySettings` as JSON. */
   deriveKey(settings: string): Uint8Array;
+  /** `salt` is the beginning of a hash of bcrypt, with its cost. Returns the whole hash. */
+  bcrypt(password: string, salt: string): string;
+  /** Takes `TranspileSettings` as JSON, and returns `Transpiled` as JSON. Every line keeps its number. */
+  transpile(settings: string, source: string): string;
   /** Runs promise jobs until none is left, or one throws. Nothing else runs them, so the guest owns the event loop. */
   runJobs(): void;
   /** Inspects a promise without handling it. */
@@ -47,11 +51,21 @@ export type KeySettings = { password: string; salt: string; length: number } & (
   | { kind: 'scrypt'; N: number; r: number; p: number }
 );
 
+/** The options of Sucrase that turn TypeScript into JavaScript. */
+export interface TranspileSettings {
+  toCommonJs?: boolean;
+  keepUnusedImports?: boolean;
+  disableESTransforms?: boolean;
+  enableLegacyTypeScriptModuleInterop?: boolean;
+}
+
+export type Transpiled = { code: string } | { error: string };
+
 /** `globalThis.guest`. These are called without `this`. */
 export interface Guest {
   /** Handles a `GuestEvent`, given as JSON, with all ticks and jobs that follow. An escaping error counts as our fault. */
   deliver(event: string): void;
-  /** Loads a module before any process exists. Of all calls, only `installed` and `now` are answered, and `Math.random` is constant. */
+  /** Loads a module before any process exists. Of all calls, only `installed`, `packageFolder` and `now` are answered, and `Math.random` is constant. */
   preload(specifier: string): void;
   /** Returns the name of the module that `importer` means. What it throws reaches the importer. */
   resolveModule(importer: string, specifier: string): string;
@@ -124,6 +138,8 @@ export interface HostCalls {
   randomBytes(count: number): string;
   /** Returns the bytes that the JavaScript heap uses, and the container's limit or else the host's memory. */
   memory(): { used: number; total: number };
+  /** Returns the microseconds for which the process has computed. */
+  cpuTime(): number;
   /** The host's processors, kernel, load and memory, as `node:os` reports them. */
   system(): {
     cpus: number;
@@ -144,6 +160,8 @@ export interface HostCalls {
   remove(path: string, recursive: boolean): FileResult<null>;
   /** Returns the version range of a package that is installed for the code in this folder, such as `^5.1.0`, or null. */
   installed(name: string, folder: string): string | null;
+  /** Returns the folder of that package if it has come from the project's own `node_modules`, or null. */
+  packageFolder(name: string, folder: string): string | null;
 
   /** Returns false if the port is in use. */
   listen(port: number, address: string): boolean;
@@ -181,14 +199,16 @@ export interface HostCalls {
   lookUp(id: number, name: string): void;
 }
 
+export type FileCalls = Pick<HostCalls, 'readFile' | 'writeFile' | 'stat' | 'list' | 'makeFolder' | 'remove'>;
+
 /** The first event of a process. */
 export interface Start {
   kind: 'start';
-  /** A file as typed but absolute, which may lack its extension or be a folder. Or the source of `-e` or `-p`. */
-  main: { file: string } | { source: string; prints: boolean };
+  /** A file as typed but absolute, which may lack its extension or be a folder. Or the source of `-e` or `-p`, or a tool that the guest plays. */
+  main: { file: string } | { source: string; prints: boolean } | { tool: 'tsc' | 'rimraf' };
   /** The words after the file or the source. */
   args: string[];
-  /** Node's own options, each as one word, such as `--env-file=.env`, `--require=dotenv/config`, `--input-type=module`. */
+  /** Node's own options, each as one word, such as `--env-file=.env`, `--require=dotenv/config`, `--input-type=module`. `--typescript=tsx` names the tool that runs it. */
   options: string[];
   env: Record<string, string>;
   cwd: string;
@@ -222,23 +242,3 @@ export type GuestEvent =
   | { kind: 'closed'; id: number }
   /** No address means that the name was not found. `isTemporary` is `EAI_AGAIN`. */
   | { kind: 'resolved'; id: number; addresses: readonly string[]; isTemporary: boolean };
-
-/** The packages that the guest provides. An image that needs another one stays a stand-in. */
-export const PACKAGES: readonly string[] = [
-  'axios',
-  'body-parser',
-  'cookie-parser',
-  'cors',
-  'dotenv',
-  'ejs',
-  'escape-html',
-  'express',
-  'helmet',
-  'ioredis',
-  'morgan',
-  'mysql2',
-  'nanoid',
-  'pg',
-  'redis',
-  'uuid',
-];

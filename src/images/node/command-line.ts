@@ -26,7 +26,7 @@ const SHORT: Readonly<Record<string, string>> = {
   '-pe': '--print',
   '-r': '--require',
 };
-const TAKES_VALUE = /^--(eval|print|require|import|env-file(-if-exists)?|input-type)$/;
+const TAKES_VALUE = /^--(eval|print|require|import|env-file(-if-exists)?|input-type|typescript)$/;
 /** These change nothing that can be seen here. */
 const WITHOUT_EFFECT =
   /^--(max[-_](old|semi)[-_]space[-_]size=.*|inspect(=.*)?|enable-source-maps|no-(warnings|deprecation)|trace-.*|experimental-(modules|fetch|json-modules|strip-types)|dns-result-order=.*|harmony)$/;

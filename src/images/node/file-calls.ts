@@ -2,10 +2,8 @@
 import type { ContainerFiles, WriteResult } from '../../engine/runtime/container-files.ts';
 import { encodeUtf8 } from '../../lib/decode-text.ts';
 import { unixMs } from '../servers/http-server.ts';
-import type { FileError, FileResult, FileStatus, HostCalls } from './bridge.ts';
+import type { FileCalls, FileError, FileResult, FileStatus } from './bridge.ts';
 import type { Run } from './process-state.ts';
-
-export type FileCalls = Pick<HostCalls, 'readFile' | 'writeFile' | 'stat' | 'list' | 'makeFolder' | 'remove'>;
 
 /** Simplified: the disk is full when one process has stored this much. */
 const MOST_STORED = 16 * 2 ** 20;

@@ -210,6 +210,7 @@ export function deliver(context: ProgramContext, state: NodeState, event: GuestE
   const outcome = machine.deliver(event, turn.host());
   const { now, busyUntil } = turn;
   run.busyUntil = busyUntil;
+  run.cpuTime += turn.cpuTime;
   const code = outcome.kind === 'done' ? exceededLimit(context, machine.heapBytes) : exitCodeOf(context, run, outcome);
   if (code !== null) turn.effects.push(['exit', code]);
   if (outcome.kind !== 'done' || code !== null) release(run);

@@ -1,6 +1,6 @@
 /**
  * Which packages a container has installed. Simplified: `npm install` downloads nothing, reads no lock file, and leaves
- * only a `package.json` for each package. Its version is the range that was asked for.
+ * only a `package.json` for each package. Its version is the range that was asked for. `dependencies` has the real files.
  */
 import { type ContainerFiles, parentOf } from '../../engine/runtime/container-files.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
@@ -9,15 +9,16 @@ import { isOneEditApart } from '../../lib/spelling-suggestions.ts';
 import { isRecord } from '../../protocol/is-record.ts';
 import { baseName } from '../catalogue/image-tools.ts';
 import { jsonObject } from '../servers/http-server.ts';
+import { CARRIED } from './dependencies/carried.ts';
+import { choiceIn, RECEIPT } from './dependencies/installed.ts';
+import { treeFor } from './dependencies/trees.ts';
 
-export type Place = Pick<ProgramContext, 'image' | 'files'> & {
+export type Place = Pick<ProgramContext, 'image' | 'files' | 'dependencies'> & {
   readonly config: Pick<ProgramContext['config'], 'env' | 'mounts'>;
 };
 
 type Ranges = Record<string, string>;
 
-/** Every simulated installation leaves this file. */
-const RECEIPT = 'node_modules/.package-lock.json';
 const INSTALLS = /^((npm|pnpm) (i|install|ci|clean-install|add)|yarn( install| add)?)$/;
 const INSTALL_STEP = /\b(p?npm (\S+ )*(i|install|ci)|yarn)\b(?!.* (-g|--global|global)\b)/;
 const OMITS_DEVELOPMENT = /^--(omit=dev|prod(uction)?(=true)?|only=prod(uction)?)$/;
@@ -25,12 +26,6 @@ const NAME = /^(@[\w.-]+\/)?\w[\w.-]*$/;
 /** Programs often use these without listing them, which works because Express depends on them. */
 export const WITH_EXPRESS =
   'body-parser cookie debug escape-html http-errors mime-types ms qs serve-static statuses'.split(' ');
-
-/** The latest major versions of the simulated packages. */
-const LATEST_MAJOR: Readonly<Record<string, number>> = {
-  ...{ axios: 1, 'body-parser': 2, 'cookie-parser': 1, cors: 2, dotenv: 18, ejs: 7, 'escape-html': 1, express: 5 },
-  ...{ helmet: 9, ioredis: 6, morgan: 1, mysql2: 3, nanoid: 6, pg: 8, redis: 6, uuid: 14 },
-};
 
 /** Returns undefined if the folder has no `package.json`, and null if that is not valid. */
 export function manifestIn(files: ContainerFiles, folder: string): Record<string, unknown> | null | undefined {
@@ -66,7 +61,7 @@ const SHORTEST_MISTYPED = 5;
 
 /** Simplified: a name that is one edit away from a simulated package does not exist. */
 function typoIn(names: readonly string[]): string | null {
-  const known = Object.keys(LATEST_MAJOR).filter(({ length }) => length >= SHORTEST_MISTYPED);
+  const known = Object.keys(CARRIED).filter(({ length }) => length >= SHORTEST_MISTYPED);
   for (const name of names.filter((one) => !LOOKALIKES.test(one))) {
     const meant = known.find((one) => isOneEditApart(name, one));
     if (meant)
@@ -80,7 +75,7 @@ function typoIn(names: readonly string[]): string | null {
  * the packages of which the simulator cannot tell whether they exist.
  */
 export function installPackages(
-  { files, config }: Omit<Place, 'image'>,
+  { files, config, dependencies }: Omit<Place, 'image'>,
   words: readonly string[],
   onUnknown?: (names: readonly string[]) => void,
 ): string | null {
@@ -98,14 +93,22 @@ export function installPackages(
     ...textsOf(manifest?.dependencies),
     ...Object.fromEntries(named.map((word) => word.split(/(?<=.)@/)).map(([name, range = 'latest']) => [name, range])),
   };
-  for (const [name, range] of Object.entries<string>(wanted)) {
-    const latest = ownValue(LATEST_MAJOR, name) ?? Number.POSITIVE_INFINITY;
+  const earlier = (dependencies && choiceIn(files.read(`${folder}/${RECEIPT}`))?.names) ?? [];
+  const choice =
+    dependencies &&
+    treeFor(dependencies, {
+      ...Object.fromEntries(earlier.map((name) => [name, 'latest'])),
+      ...withDependencies(wanted),
+    });
+  const others = Object.entries<string>(wanted).filter(([name]) => !choice?.names.includes(name));
+  for (const [name, range] of others) {
+    const latest = ownValue(CARRIED, name)?.at(-1) ?? Number.POSITIVE_INFINITY;
     if (Number(/^[~^]?(\d+)[.\dx]*$/.exec(range)?.[1]) > latest)
       return `npm error code ETARGET\nnpm error notarget No matching version found for ${name}@${range}.\nswarmscope: the latest major version that the simulator knows is ${latest}.\n`;
   }
   // A range with a colon or a slash is an alias, a path or a repository, so the registry is not asked for the name.
-  const unknown = Object.entries<string>(wanted).flatMap(([name, range]) =>
-    NAME.test(name) && !/[:/]/.test(range) && !Object.hasOwn(LATEST_MAJOR, name) ? name : [],
+  const unknown = others.flatMap(([name, range]) =>
+    NAME.test(name) && !/[:/]/.test(range) && !Object.hasOwn(CARRIED, name) ? name : [],
   );
   const typo = typoIn(unknown);
   if (typo) return typo;
@@ -116,7 +119,7 @@ export function installPackages(
     files.write(`${folder}/node_modules/${name}/package.json`, `${JSON.stringify({ name, version })}\n`);
   }
   files.makeFolder(`${folder}/node_modules`, true);
-  files.write(`${folder}/${RECEIPT}`, '{}\n');
+  files.write(`${folder}/${RECEIPT}`, `${JSON.stringify(choice ?? {})}\n`);
   return null;
 }
 

@@ -7,14 +7,17 @@ import type { StandInReason } from '../../protocol/stand-in-reason.ts';
 import { baseName } from '../catalogue/image-tools.ts';
 import { hasDash } from '../catalogue/known-base.ts';
 import { originOf } from '../catalogue/metadata.ts';
-import { PACKAGES } from './bridge.ts';
 import { type NodeCommand, nodeCommandOf, type Plan, type PlanStep, simpleCommandsOf } from './command-line.ts';
+import { BCRYPT, MONGODB, PACKAGES } from './dependencies/carried.ts';
+import { InstalledPackages } from './dependencies/installed.ts';
+import { packageOf } from './dependencies/places.ts';
 import { filesMeantBy, importsOf } from './imports.ts';
 import { mayExist } from './missing-files.ts';
 import { installationOf, installedVersion, manifestIn, type Place, textsOf } from './packages.ts';
 import { lacksProgram, mayHavePackagePrograms, mountsProject, unknownNpmCommand } from './start-errors.ts';
 import { hasSyntaxError } from './syntax-check.ts';
 import { testFilesOf, testRunOf } from './test-files.ts';
+import { hasTool, startedByNodemon, toolCommand } from './tools.ts';
 
 const INIT = /^(tini|dumb-init)$/;
 const NPM_SCRIPT =
@@ -72,11 +75,21 @@ function stepsOf(
   if (name === 'npm' && args.length === 0) return [{ fails: 'npm <command>\n', code: 1 }];
   if (depth === 0 && installationOf(argv) && place.image?.history && argv.join() === place.image.command.join())
     return [{ prints: 'swarmscope: this command only installs packages, and then ends.\n' }];
+  const hasTools = !place.earlier.includes('noTools');
+  if (hasTools && name === 'npx') {
+    const words = args.slice(args.findIndex((word) => !/^(-y|--yes|--no-install)$/.test(word)));
+    // It would download a command that is not installed.
+    const isKnown = toolCommand(place, words) || (words[0] === 'nodemon' && hasTool(place, 'nodemon'));
+    return isKnown ? stepsOf(place, words, env, depth + 1) : unknown;
+  }
+  // Outside a script, the shell has its own `rm`.
+  const tool = hasTools && (depth > 0 || name !== 'rm') && toolCommand(place, argv);
+  if (tool) return Array.isArray(tool) ? stepsOf(place, tool, env, depth) : [{ ...tool, env }];
   if (name === 'nodemon') {
-    const isInstalled = hasNodemon(place);
+    const isInstalled = hasTool(place, 'nodemon');
     const isCertain = depth > 0 && place.image?.history && !mayExist(place, '/') && !mountsProject(place);
     if (!isInstalled) return isCertain ? [{ fails: 'sh: nodemon: not found\n', code: 127 }] : unknown;
-    // Simplified: nodemon watches no files, and ends with its program.
+    if (hasTools && depth < MOST_NESTED_SCRIPTS) return stepsOf(place, startedByNodemon(place, args), env, depth + 1);
     return /^[^-]/.test(args[0] ?? '') ? stepsOf(place, ['node', ...args], env, depth) : unknown;
   }
   const script = NPM_SCRIPT.exec([name, ...args.filter((word) => !word.startsWith('-'))].join(' '));
@@ -124,12 +137,6 @@ const followsEntrypoint = ({ image, config }: ProgramContext, word: string): boo
   image?.entrypoint.join() === 'docker-entrypoint.sh' &&
   !config.entrypoint.length &&
   word === (config.command[0] ?? image.command[0]);
-
-const hasNodemon = (place: Place): boolean =>
-  installedVersion(place, 'nodemon', '.') !== null ||
-  Boolean(
-    place.image?.history?.some(({ createdBy }) => !createdBy.includes('#(nop)') && /\bnodemon\b/.test(createdBy)),
-  );
 
 function scriptSteps(
   place: ProgramContext,
@@ -181,27 +188,40 @@ function obstacleTo(place: Place, { main, options, modules }: NodeCommand): Stan
   const { files } = place;
   const folder = files.resolve('.');
   const preloads = options.flatMap((option) => /^--(?:require|import)=(.*)/.exec(option)?.[1] ?? []);
-  const first = 'file' in main ? [main.file] : importsOf(main.source);
+  const first = 'file' in main ? [main.file] : 'source' in main ? importsOf(main.source) : [];
   const open = [...preloads, ...first].map((specifier) => ({ specifier, folder }));
   const seen = new Set<string>();
+  const packages = new InstalledPackages(place);
+  let missing: StandInReason | null = null;
   for (const { specifier, folder } of open) {
     if (!/^[./]/.test(specifier)) {
-      const [name] = /^(@[^/]*\/)?[^/]*/.exec(specifier)!;
-      const version = /^node:/.test(name) || SHADOWED.test(name) ? '' : installedVersion(place, name, folder);
-      if (version && !PACKAGES.includes(name)) return { is: 'package', name };
+      const name = packageOf(specifier);
+      const isBuiltIn = /^node:/.test(name) || SHADOWED.test(name);
+      const own = isBuiltIn ? undefined : packages.find(name, folder);
+      const version = isBuiltIn ? '' : installedVersion(place, name, folder);
+      if ((own || version) && MONGODB.test(name)) return { is: 'package', name, why: 'mongodb' };
+      if (own?.isNative && !BCRYPT.test(name)) return { is: 'package', name, why: 'native' };
+      if (own) continue;
+      // Installing would not help if another package cannot run at all, so that reason comes first.
+      if (version && !PACKAGES.includes(name))
+        missing ??= { is: 'package', name, ...(packages.isTooLarge(name, folder) && { why: 'too-large' }) };
       if (version !== null && PRELOADED.test(specifier)) modules[specifier] = version;
       continue;
     }
     const path = files.resolve(specifier.startsWith('/') ? specifier : `${folder}/${specifier}`);
-    const candidates = filesMeantBy(path, textsOf(manifestIn(files, path)).main);
+    if (packages.holds(path)) continue;
+    const compiled = options.some((option) => option.startsWith('--typescript='))
+      ? [path.replace(/(?:\.([cm]?)js)?$/, '.$1ts'), `${path}/index.ts`]
+      : [];
+    const candidates = [...filesMeantBy(path, textsOf(manifestIn(files, path)).main), ...compiled];
     const file = candidates.find((candidate) => files.read(candidate) !== null);
-    if (!file && mayExist(place, path)) return { is: 'missing-file', file: path };
+    if (!file && mayExist(place, path)) return missing ?? { is: 'missing-file', file: path };
     if (!file || seen.has(files.resolve(file))) continue;
-    if (/\.tsx$/.test(file)) return { is: 'language' };
+    if (/\.tsx$/.test(file)) return missing ?? { is: 'language' };
     seen.add(files.resolve(file));
     open.push(...importsOf(files.read(file)!).map((next) => ({ specifier: next, folder: parentOf(file) })));
   }
-  return null;
+  return missing;
 }
 
 /** Beginners install these, but Node.js prefers its own. */

@@ -43,6 +43,8 @@ export interface Run {
   notes: string[];
   /** When its computations so far are paid for. */
   busyUntil: Micros;
+  /** How long its past events have computed. */
+  cpuTime: Micros;
   /** Set while it is busy: the events that wait for it, and its own effects. */
   waiting: { events: GuestEvent[]; effects: Effect[] } | null;
   ports: number[];
@@ -70,6 +72,7 @@ export const newRun = (prefix: string, memory: Memory): Run => ({
     listens: [],
     notes: [],
     busyUntil: 0,
+    cpuTime: 0,
     waiting: null,
     ports: [],
     socketPorts: [],

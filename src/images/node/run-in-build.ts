@@ -1,5 +1,5 @@
 /**
- * Runs `node`, or a script of npm, to its end within a step of a build.
+ * Runs `node`, `tsc` or a script of npm, to its end within a step of a build.
  * Simplified: it takes no time, and has no internet. A program that calls out is assumed to succeed.
  */
 import { seconds } from '../../engine/kernel/time.ts';
@@ -28,7 +28,7 @@ export interface BuildRun {
 export function runInBuild(outer: ProgramContext, words: readonly string[]): BuildRun | null {
   const tool = baseName(words[0] ?? '');
   const isScript = /^(npm|yarn)$/.test(tool) && manifestIn(outer.files, outer.files.resolve('.'));
-  if (!(isScript || tool === 'node') || whyStandIn(outer, words)) return null;
+  if (!(isScript || /^(node|npx|tsc)$/.test(tool)) || whyStandIn(outer, words)) return null;
   const output: BuildRun['output'][number][] = [];
   const timers: { at: number; kind: string }[] = [];
   const calls: { host: string; port: number; id: number }[] = [];

@@ -5,7 +5,7 @@ import { isFurtherProgram } from '../catalogue/base-programs.ts';
 import { findProgram } from '../catalogue/find-program.ts';
 import { isOneShot } from '../catalogue/image-tools.ts';
 import { originOf } from '../catalogue/metadata.ts';
-import { PACKAGES } from './bridge.ts';
+import { PACKAGES } from './dependencies/carried.ts';
 import { installedVersion, manifestIn, type Place, textsOf, WITH_EXPRESS } from './packages.ts';
 
 /** `npm/cli: lib/utils/cmd-list.js`, with commands of older versions. npm also takes the beginning of each. */

@@ -14,6 +14,8 @@ import { bindingOf } from '../servers/bind-address.ts';
 import { unixMs } from '../servers/http-server.ts';
 import { notingPermissions } from '../servers/permission-note.ts';
 import type { FileResult } from './bridge.ts';
+import { InstalledPackages } from './dependencies/installed.ts';
+import { withPackageFiles } from './dependencies/package-files.ts';
 import { fileCalls } from './file-calls.ts';
 import type { Host, Machine } from './machine/machine.ts';
 import { mayExist } from './missing-files.ts';
@@ -70,9 +72,14 @@ export class Turn {
     this.start = Math.max(context.now, run.busyUntil);
   }
 
+  /** How long this event has computed. */
+  get cpuTime(): Micros {
+    return Math.floor(this.machine.instructions / INSTRUCTIONS_PER_MICROSECOND);
+  }
+
   /** When all that the program has computed so far is paid for. */
   get busyUntil(): Micros {
-    return this.start + Math.floor(this.machine.instructions / INSTRUCTIONS_PER_MICROSECOND);
+    return this.start + this.cpuTime;
   }
 
   /** The program's own time, which a long computation takes ahead of the engine's. */
@@ -86,23 +93,34 @@ export class Turn {
       machine.charge(instructions);
       this.effects.push(one);
     };
+    const packages = new InstalledPackages(context);
+    const ownFiles = fileCalls(
+      run,
+      (path, use) => this.withFiles(path, use),
+      (path) => {
+        const volume = rootsVolumeAt(context, path);
+        if (volume)
+          note(
+            context,
+            run,
+            `a new volume belongs to root, unless the image says otherwise. Before USER, add: RUN mkdir -p ${volume} && chown ${context.config.user} ${volume}`,
+          );
+        return volume !== null || isRootOnly(context, path);
+      },
+      // Asking is no change, so it must not cause the note on permissions.
+      (path) => context.files.isWritable(path),
+    );
+    const inPackages = <Value>(path: string, find: () => Value): Value | undefined => {
+      const result = context.dependencies && this.withFiles(path, () => ({ value: find() }), INSTRUCTIONS.effect);
+      return result?.error ? undefined : result?.value;
+    };
     return {
-      ...fileCalls(
-        run,
-        (path, use) => this.withFiles(path, use),
-        (path) => {
-          const volume = rootsVolumeAt(context, path);
-          if (volume)
-            note(
-              context,
-              run,
-              `a new volume belongs to root, unless the image says otherwise. Before USER, add: RUN mkdir -p ${volume} && chown ${context.config.user} ${volume}`,
-            );
-          return volume !== null || isRootOnly(context, path);
-        },
-        // Asking is no change, so it must not cause the note on permissions.
-        (path) => context.files.isWritable(path),
-      ),
+      ...withPackageFiles(ownFiles, {
+        entryAt: (path) => inPackages(path, () => packages.entryAt(path)),
+        onRead: (path, size) => machine.allowLoading(path, size),
+        onGap: (what) => noteGap(context, run, what),
+      }),
+      packageFolder: (name, folder) => inPackages(folder, () => packages.find(name, folder)?.path) ?? null,
       installed: (name, folder) => {
         const result = this.withFiles(folder, () => ({ value: installedVersion(context, name, folder) }));
         return result.error ? null : result.value;
@@ -132,6 +150,7 @@ export class Turn {
         return Array.from({ length: count }, () => random.int(256).toString(16).padStart(2, '0')).join('');
       },
       memory: () => ({ used: machine.heapBytes, total: context.config.memoryBytes || context.capacity!().memoryBytes }),
+      cpuTime: () => run.cpuTime + this.cpuTime,
       // Simplified: the host seems idle, and as old as the simulation.
       system() {
         const { cpus, memoryBytes } = context.capacity!();
@@ -205,8 +224,12 @@ export class Turn {
   }
 
   /** Simplified: a call on a lost NFS mount fails, where a real one waits. */
-  private withFiles<Value>(path: string, use: (files: ContainerFiles) => FileResult<Value>): FileResult<Value> {
-    this.machine.charge(INSTRUCTIONS.file);
+  private withFiles<Value>(
+    path: string,
+    use: (files: ContainerFiles) => FileResult<Value>,
+    price = INSTRUCTIONS.file,
+  ): FileResult<Value> {
+    this.machine.charge(price);
     if (path.length > LONGEST_PATH.characters || path.split('/').length > LONGEST_PATH.names)
       return { error: 'ENOENT' };
     try {

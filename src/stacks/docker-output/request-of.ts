@@ -3,7 +3,7 @@ import type { ImportRequest } from '../../protocol/import.ts';
 import type { Start } from '../../protocol/start.ts';
 
 /** The request is empty if the scenario was not made for an imported stack. */
-export function requestOf({ imported, files = {} }: Start): ImportRequest {
+export function requestOf({ imported, files = {}, provisions }: Start): ImportRequest {
   if (!imported) return {};
   const own = new Set(imported.ownFiles);
   return {
@@ -11,5 +11,6 @@ export function requestOf({ imported, files = {} }: Start): ImportRequest {
     files: Object.fromEntries(Object.entries(files).filter(([path]) => own.has(path))),
     stackFiles: imported.stackFiles,
     spareFiles: {},
+    ...(provisions?.dependencies && { dependencies: provisions.dependencies }),
   };
 }

@@ -14,6 +14,7 @@ import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
+import { withDependencies } from '../dependencies/with-dependencies.ts';
 import { problemsInCopy } from '../docker-output/problems-in-copy.ts';
 import { readDockerOutput } from '../docker-output/read-docker-output.ts';
 import { scenarioFromDocker } from '../docker-output/scenario-from-docker.ts';
@@ -127,12 +128,13 @@ async function tryProject(
   const { name } = stack.start.imported!;
   const host = stack.start.hosts[0]!.name;
 
-  let trial = form(request.buildsCode ? withOwnCode(stack.start, builds, new Map()) : stack.start);
+  const supplied = withDependencies(stack.start, request.dependencies);
+  let trial = form(request.buildsCode ? withOwnCode(supplied, builds, new Map()) : supplied);
   const failed = await tryBuilds(trial.runner, host, builds);
   const sound = builds.filter(({ image }) => !failed.has(image));
   if (failed.size > 0) {
     // The nodes get stand-ins for these images, so that the other services can run.
-    trial = form(withOwnCode(stack.start, builds, failed));
+    trial = form(withOwnCode(supplied, builds, failed));
     await tryBuilds(trial.runner, host, sound);
   }
   const { start, world, runner } = trial;

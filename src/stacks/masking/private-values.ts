@@ -127,8 +127,8 @@ export class PrivateValues {
   }
 
   /** Returns a copy of a JSON value without the user's text, except the `included` values. */
-  mask<Value>(value: Value, standIn: StandIn, included = NOTHING): Value {
-    return mapPlaces(value, this.rewriter(standIn, included), this.#options);
+  mask<Value>(value: Value, standIn: StandIn, included = NOTHING, keepsPackages = false): Value {
+    return mapPlaces(value, this.rewriter(standIn, included), { ...this.#options, keepsPackages });
   }
 
   /** Returns a function that masks one text. */

@@ -23,6 +23,8 @@ export interface Reading {
   isReal?: boolean | undefined;
   /** The JSON is a lesson or the like, so a field that is not classified holds its prose. */
   isProse?: boolean;
+  /** The packages from `node_modules` are copied unread. Otherwise they are left out. */
+  keepsPackages?: boolean;
 }
 
 interface Around {
@@ -71,6 +73,7 @@ class Walk {
   any(value: unknown, key: string, parent: Fields, around: Around): unknown {
     if (value === null || (typeof value !== 'string' && typeof value !== 'object')) return value;
     if (around.isBody && /^[a-z]/.test(key) && !known.BODY_FIELDS.has(key)) return this.#all(value, unclassified(key));
+    if (key === 'dependencies' && 'trees' in fieldsOf(value)) return this.#reading.keepsPackages ? value : undefined;
     if (key === 'outcome') return this.#outcome(fieldsOf(value));
     if (key === 'decisions') return this.#decisions(fieldsOf(value));
     if (known.SEALED_FIELDS.has(key)) return this.#sealed(value, key);

@@ -74,6 +74,15 @@ test('a shell passed signals on and a bound server answered everywhere in earlie
   expect((await run(statuses)).trim()).toBe('137 1');
 });
 
+// In this sample of 3.0.0, the image `app` is built with `tsc`, and its program exits with 3.
+test('a stand-in played the output of tsc in earlier work, and a build afterwards runs it', async () => {
+  const call = connect();
+  expect(await call({ call: 'open', moment: { file: sample('saved-v2/no-tools.json') } })).toMatchObject(EXACT);
+  const run = async (command: string) => (await call({ call: 'run', host: 'node1', command })).result.screen;
+  expect(await run("docker inspect -f '{{.State.Status}}' app")).toBe('running');
+  expect(await run('docker build -q --no-cache -t app . >/dev/null 2>&1; docker run app; echo $?')).toBe('3');
+});
+
 // In this sample of 1.3.0, a registry without a volume is replaced after a push, and three tasks then pull from it.
 test('an image outlived its registry in earlier work, and one that is pushed afterwards does not', async () => {
   const call = connect();

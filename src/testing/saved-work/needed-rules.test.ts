@@ -28,6 +28,7 @@ test.each([
   ['lastingRegistries', 'lasting-registry', REPLICAS],
   ['lenientConnections', 'lenient-connections', EXITS],
   ['lenientDefaults', 'lenient-defaults', EXITS],
+  ['noTools', 'no-tools', EXITS],
 ])('without %s, the sample %s opens to another cluster', async (rule, name, command) => {
   const saved = readSessionFile(readFileSync(new URL(`../testdata/saved-v2/${name}.json`, import.meta.url), 'utf8'));
   const shownUnder = async (earlier) => {

@@ -104,7 +104,8 @@ async function bundle() {
 /** The files on which the bundle depends. */
 function guestFiles() {
   const sources = globSync('**/*.{ts,cjs,json}', { cwd: GUEST, exclude: ['**/*.test.ts'] }).sort();
-  const others = ['package-lock.json', 'src/tooling/plugins/node-guest.mjs'];
+  const shared = ['imports', 'dependencies/carried', 'dependencies/places'].map((name) => `src/images/node/${name}.ts`);
+  const others = [...shared, 'package-lock.json', 'src/tooling/plugins/node-guest.mjs'];
   return [...sources.map((file) => join(GUEST, file)), ...others.map((file) => join(root, file))];
 }
 

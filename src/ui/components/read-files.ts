@@ -7,6 +7,9 @@ import { t } from '@lingui/core/macro';
 import { MAX_FILE_BYTES, SKIPPED_FOLDERS } from '../../course/opening/project-folder.ts';
 import { decodeTextFile, encodingProblem } from '../../course/opening/text-file.ts';
 import { bytesOf } from '../../lib/blob-bytes.ts';
+import { retrying } from '../../lib/retry.ts';
+import type { Dependencies } from '../../protocol/dependencies.ts';
+import type { PackageFolder } from '../../stacks/dependencies/read-dependencies.ts';
 import type { ChosenFile } from './chosen-files.ts';
 
 export const MAX_TOTAL_BYTES = 5_000_000;
@@ -22,25 +25,29 @@ export interface ReadFiles {
   skipped: string[];
   /** The paths of the skipped files, without those in skipped folders. */
   unread: string[];
+  /** The packages from `node_modules` that the files need. */
+  dependencies?: Dependencies;
 }
 
 type Reason = 'folder' | 'undecoded' | 'large' | 'unreadable' | 'limit';
 
-export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFiles> {
+export async function readFiles(chosen: readonly ChosenFile[], { withPackages = false } = {}): Promise<ReadFiles> {
   const topFolder = chosen[0]?.path.split('/')[0];
   const name = chosen.every(({ path }) => path.startsWith(`${topFolder}/`)) ? topFolder : undefined;
   const ordered = chosen
-    .map(({ path, file }) => ({ path: name ? path.slice(name.length + 1) : path, file }))
+    .map((one) => ({ ...one, path: name ? one.path.slice(name.length + 1) : one.path }))
     .sort((a, b) => rankOf(a.path) - rankOf(b.path) || (a.path < b.path ? -1 : 1));
   const texts: [string, string][] = [];
   const skipped = new Map<Reason, Set<string>>();
   const skip = (reason: Reason, path: string) => skipped.set(reason, (skipped.get(reason) ?? new Set()).add(path));
+  const packageFolders = new Map<string, PackageFolder>();
   let keptBytes = 0;
   let readBytes = 0;
-  for (const { path, file } of ordered) {
+  for (const { path, file, packages } of ordered) {
     const folders = path.split('/').slice(0, -1);
     const folder = folders.find((part) => SKIPPED_FOLDERS.includes(part));
-    if (folder) skip('folder', folder);
+    if (packages && withPackages) packageFolders.set(path.replace(/node_modules\/$/, ''), packages);
+    else if (folder) skip('folder', folder);
     else if (isEssential(path)) texts.push([path, await readEssential(path, file)]);
     else if (file && file.size > MAX_FILE_BYTES) skip('large', path);
     else if (texts.length >= MAX_FILES || keptBytes + (file?.size ?? 0) > MAX_TOTAL_BYTES) skip('limit', path);
@@ -57,12 +64,29 @@ export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFile
       }
     }
   }
+  const files = Object.fromEntries(texts);
+  const dependencies = packageFolders.size > 0 && (await readPackages(files, packageFolders));
   return {
-    files: Object.fromEntries(texts),
+    files,
+    ...(dependencies && { dependencies }),
     ...(name && { name }),
     unread: [...skipped].flatMap(([reason, paths]) => (reason === 'folder' ? [] : [...paths])),
     skipped: [...skipped].map(([reason, paths]) => describeSkipped(reason, [...paths])),
   };
+}
+
+/** Rejects instead of skipping a file, because a package with a hole in it would fail like a mistake of the user's. */
+async function readPackages(
+  files: ReadFiles['files'],
+  folders: ReadonlyMap<string, PackageFolder>,
+): Promise<Dependencies | undefined> {
+  const { readDependencies } = await retrying(() => import('../../stacks/dependencies/read-dependencies.ts'));
+  return readDependencies(files, folders).catch((cause: unknown) => {
+    if (!(cause instanceof DOMException)) throw cause;
+    throw new Error(t`A file in node_modules cannot be read. Let npm install finish, and drop the folder again.`, {
+      cause,
+    });
+  });
 }
 
 /** Returns true for `.env` and the ignore files, which are read even beyond the limits on all files together. */

@@ -41,5 +41,7 @@ export function labelOf({ kind, name, isEarlier }: Holder & { isEarlier?: boolea
       return t`Refused commands`;
     case 'line':
       return t`A typed line`;
+    case 'packages':
+      return t`The packages in node_modules`;
   }
 }

@@ -15,7 +15,7 @@ interface Choice {
 /** The list never scrolls by itself, which would hide some of the text. */
 export function TextList({ items, ...choice }: Choice & { items: readonly SharedItem[] }): JSX.Element {
   const headingOf = ({ beginsTicked, kind }: SharedItem): number =>
-    !beginsTicked ? 3 : kind === 'line' || kind === 'input' ? 2 : Number(kind === 'file' || kind === 'config');
+    !beginsTicked ? 3 : kind === 'line' || kind === 'input' ? 2 : Number(['file', 'config', 'packages'].includes(kind));
   const headings = [t`Commands`, t`Files`, t`Typed lines`, t`Stays here, unless you tick it`];
   const sections = Map.groupBy(items, headingOf);
   return (

@@ -9,6 +9,7 @@ import { DOT_ENV_EXAMPLES } from '../../stacks/import/supply-variables.ts';
 import { Placeholders } from '../../stacks/masking/masks.ts';
 import { type Options, PrivateValues, type Row, type StandIn } from '../../stacks/masking/private-values.ts';
 import { type SavedWork, suggester } from './first-ticks.ts';
+import { packagesRow } from './packages-row.ts';
 
 /** The hosts of a scenario are in this network or have a name, unless they copy real ones. */
 const SIMULATED_ADDRESS = /^(192\.168\.99\.|127\.|[a-z][\w-]*(:|$))/i;
@@ -23,17 +24,22 @@ export class OwnTexts {
   readonly values: PrivateValues;
   readonly standIn: StandIn;
   readonly #rows: readonly (readonly [Omit<SharedItem, 'is'>, Row])[];
+  readonly #packagesId: string | undefined;
 
   constructor(work: SavedWork, { beside, placeholders = new Placeholders(), ...options }: Reading = {}) {
     this.values = new PrivateValues([work, beside], { ...options, madeUp: madeUpIn(work) });
     this.standIn = placeholders.for(this.values);
     const suggest = suggester(work, beside, this.values);
-    this.#rows = this.values.rows.map((row) => {
+    const rows = this.values.rows.map((row): [Omit<SharedItem, 'is'>, Row] => {
       const { kind, name, text } = row;
       const item = { kind, name, text, ...suggest(row) };
       // A tick on a file does not pass to its earlier version, which may hold what the user has since removed.
       return [{ ...item, id: sha256(`${kind} ${item.isEarlier} ${text}`).slice(0, 12) }, row];
     });
+    const { dependencies } = work.start.provisions ?? {};
+    const packages = dependencies && packagesRow(dependencies);
+    this.#packagesId = packages?.id;
+    this.#rows = packages ? [...rows, [packages, { ...packages, values: [] }]] : rows;
     // Numbers the placeholders in the order of the list.
     for (const [, { values }] of this.#rows) for (const value of values) this.standIn(value, value);
   }
@@ -51,6 +57,7 @@ export class OwnTexts {
     const rewrite = this.values.rewriter(this.standIn, this.included(ids));
     return this.#rows.map(([item, { kind, text }]) => {
       if (!isKept(item.id)) return { ...item, is: 'replaced' };
+      if (kind === 'packages') return { ...item, is: 'kept' };
       const masked = rewrite(text, { kind: kind === 'line' ? 'line' : 'chosen' });
       const isDropped = kind === 'line' && masked === this.standIn(text, text);
       return { ...item, is: 'kept', ...(masked !== text && { masked: isDropped ? '' : masked }) };
@@ -63,7 +70,8 @@ export class OwnTexts {
   }
 
   mask<Value>(value: Value, choice?: KeptValues): Value {
-    return this.values.mask(value, this.standIn, this.included(choice));
+    const keepsPackages = typeof choice === 'object' ? choice.includes(this.#packagesId ?? '') : choice;
+    return this.values.mask(value, this.standIn, this.included(choice), keepsPackages);
   }
 
   /** Tells the recipient what stays here. A name is given only if it is a file's, or leaves anyway. */

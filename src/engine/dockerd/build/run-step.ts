@@ -23,6 +23,7 @@ export interface RunStep {
   readonly now: Micros;
   readonly random: Random;
   readonly earlier: ProgramContext['earlier'];
+  readonly dependencies: ProgramContext['dependencies'];
 }
 
 export interface RunResult {
@@ -122,7 +123,7 @@ function filesAfterLenientRun(step: RunStep): Image['files'] {
 
 /** Returns the surroundings of a process in the image, without a network. It changes only `tree`. */
 export function contextOf(
-  { library, image, variables, now, random, earlier }: Omit<RunStep, 'instruction'>,
+  { library, image, variables, now, random, earlier, dependencies }: Omit<RunStep, 'instruction'>,
   tree: FileTree,
 ): ProgramContext & { image: Image } {
   const config = configOf(image, variables);
@@ -149,6 +150,7 @@ export function contextOf(
     network: { interfaces: [], nameserver: '' },
     swarmStore: null,
     earlier,
+    dependencies,
     architecture: platformOfImage(image) === 'linux/arm64' ? 'aarch64' : 'x86_64',
     // A build has no memory limit.
     allocate: (bytes) => Number.isFinite(bytes),

@@ -181,7 +181,8 @@ function perform(daemon: Daemon, call: Call, build: Build, instruction: Instruct
 
 function placeOf({ host }: Daemon, image: Image, variables: Variables): Omit<RunStep, 'instruction'> {
   const { library, earlier } = host.runtime;
-  return { library, image, variables, now: host.now, random: host.random('build-steps'), earlier };
+  const { dependencies } = host.provisions;
+  return { library, image, variables, now: host.now, random: host.random('build-steps'), earlier, dependencies };
 }
 
 /** Returns true if this step's image is in the build cache, and adds it if not. */

@@ -3,7 +3,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { createSwarm, type Swarm } from '../../../node/library/index.ts';
 import { writeFile } from '../../../testing/conformance/cases/terminal-case.ts';
-import { PACKAGES } from '../bridge.ts';
+import { PACKAGES } from '../dependencies/carried.ts';
 import { FROM_NPM } from './library.ts';
 
 let swarm: Swarm;
@@ -26,7 +26,7 @@ describe('a part that we lack', () => {
     ["require('http').createServer().listen('/run/app.sock')", 'listening on a Unix socket'],
     ["new Intl.NumberFormat('de')", 'Intl.NumberFormat'],
     ["new Date().toLocaleString('en-US', { timeZone: 'Asia/Tokyo' })", 'time zones'],
-    ['process.cpuUsage()', 'process.cpuUsage'],
+    ['process.resourceUsage()', 'process.resourceUsage'],
   ])('is reported as our gap, even if the program catches the error of %s', async (source, what) => {
     const screen = await node(`try { ${source} } catch {}`);
     expect(screen.replaceAll('\n', '')).toMatch(new RegExp(`^swarmscope: .*${what}.*not an error in your code`));

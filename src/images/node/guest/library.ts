@@ -9,7 +9,9 @@ export const BUILT_IN: Readonly<Record<string, string>> = {
   'assert/strict': './modules/assert-strict.ts',
   async_hooks: './modules/async-hooks.ts',
   buffer: './modules/buffer.ts',
+  cluster: './modules/cluster.ts',
   console: './modules/console.ts',
+  constants: './modules/constants.ts',
   crypto: './modules/crypto.ts',
   diagnostics_channel: './modules/diagnostics-channel.ts',
   dns: './modules/dns.ts',
@@ -26,8 +28,10 @@ export const BUILT_IN: Readonly<Record<string, string>> = {
   'path/posix': './modules/path.ts',
   perf_hooks: './modules/perf-hooks.ts',
   process: './modules/process.ts',
+  punycode: 'punycode/punycode.js',
   querystring: './modules/querystring.ts',
   stream: './modules/stream.ts',
+  'stream/consumers': './modules/stream-consumers.ts',
   'stream/promises': './modules/stream-promises.ts',
   string_decoder: 'string_decoder/lib/string_decoder.js',
   test: './modules/node-test.ts',
@@ -38,6 +42,10 @@ export const BUILT_IN: Readonly<Record<string, string>> = {
   url: './modules/url.ts',
   util: './modules/util.ts',
   'util/types': './modules/util-types.ts',
+  v8: './modules/v8.ts',
+  vm: './modules/vm.ts',
+  worker_threads: './modules/worker-threads.ts',
+  zlib: './modules/zlib.ts',
 };
 
 /** `NAME@N` serves the versions up to N. */
@@ -71,16 +79,21 @@ export const FROM_NPM: Readonly<Record<string, string>> = {
 
 /** Parts of the above and of the globals, which are too large to compile for every program. */
 export const PARTS: Readonly<Record<string, string>> = {
+  'part/bcrypt': './packages/bcrypt.ts',
+  'part/bcryptjs': './packages/bcryptjs.ts',
   'part/clone': './web/clone.ts',
   'part/events': './web/events.ts',
+  'part/export-names': './loader/export-names.ts',
   'part/fetch': './web/fetch.ts',
   'part/file-streams': './modules/fs/streams.ts',
   'part/formats': './web/formats.ts',
   'part/inspect': 'node-inspect-extracted',
+  'part/rimraf': './tools/rimraf.ts',
   'part/socket': './modules/net/socket.ts',
   'part/socket-server': './modules/net/server.ts',
   'part/subtle': './web/subtle.ts',
   'part/text': './web/text.ts',
+  'part/tsc': './tools/tsc.ts',
   'part/typescript': './loader/typescript.ts',
   'part/url': './web/url.ts',
 };

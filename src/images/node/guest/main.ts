@@ -5,12 +5,13 @@ import './core/stack-traces.ts';
 import './globals.ts';
 import { deliver, rejected } from './core/loop.ts';
 import { loadModule, resolveModule } from './loader/es-modules.ts';
-import { findProvided, getBuiltinModule, loadProvided } from './loader/resolve.ts';
+import { findPackage } from './loader/packages.ts';
+import { getBuiltinModule, loadProvided } from './loader/resolve.ts';
 import './loader/start.ts';
 
 Object.assign(process, { getBuiltinModule });
 
-const preload = (specifier: string): void => void loadProvided(findProvided(specifier, '/')!);
+const preload = (specifier: string): void => void loadProvided(findPackage(specifier, '/', 'require')!);
 
 const guest: Guest = { deliver, preload, rejected, resolveModule, loadModule };
 Object.assign(globalThis, { guest });

@@ -10,6 +10,8 @@ export function isRealModule(name: string): boolean {
   return name !== 'globalThis' && !name.includes('#') && Object.hasOwn(REAL_NAMES, name);
 }
 
+export const realModules = (): string[] => Object.keys(REAL_NAMES).filter(isRealModule);
+
 export function fillRealNames<Exports extends object>(module: string, exports: Exports): Exports {
   fillGaps(exports, module === 'globalThis' ? '' : `${module}.`, REAL_NAMES[module] ?? '');
   for (const [key, names] of Object.entries(REAL_NAMES)) {

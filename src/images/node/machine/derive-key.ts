@@ -2,6 +2,7 @@
 import { pbkdf2 } from '@noble/hashes/pbkdf2.js';
 import { scrypt } from '@noble/hashes/scrypt.js';
 import { type CHash, hexToBytes } from '@noble/hashes/utils.js';
+import { hashSync } from 'bcryptjs';
 import * as v from 'valibot';
 import { memoized } from '../../../lib/memoized.ts';
 import type { KeySettings } from '../bridge.ts';
@@ -20,6 +21,14 @@ const INSTRUCTIONS = 30;
 const MOST_SCRYPT_BYTES = 33 * 2 ** 20;
 
 const lastKeys = memoized((): { key?: Uint8Array } => ({}), 16);
+
+/** For one round, of which a cost of 10 has 1,024. */
+const BCRYPT_INSTRUCTIONS = 6000;
+
+/** `charge` hears the price first, and returns false if that is too much. Then the hash is empty. */
+export function bcrypt(password: string, salt: string, charge: (instructions: number) => boolean): string {
+  return charge(BCRYPT_INSTRUCTIONS * 2 ** Number(salt.split('$')[2])) ? hashSync(password, salt) : '';
+}
 
 /** `charge` hears the price first, and returns false if that is too much. Then the key is empty. */
 export function deriveKey(

@@ -3,10 +3,11 @@ import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import type { GuestBundle, GuestEvent, HostCalls } from '../bridge.ts';
 import { checkedArguments } from './call-arguments.ts';
-import { deriveKey } from './derive-key.ts';
+import { bcrypt, deriveKey } from './derive-key.ts';
 import { PAGE_BYTES, type Pages, pagesOf, writePages } from './pages.ts';
 import { QuickJs, type Value } from './quickjs.ts';
 import { Standstill } from './standstill.ts';
+import { transpile } from './transpile.ts';
 
 /** The container's side of one event. */
 export type Host = HostCalls & { random(): number };
@@ -19,6 +20,8 @@ export type Outcome =
 
 /** The instructions that one event may take. One is a round of a loop in QuickJS, mostly that over its bytecode. */
 const MOST_INSTRUCTIONS = 200_000_000;
+/** An event gets further instructions for each file of a package that it loads. The counter has 31 bits. */
+const LOADING = { perFile: 100_000, perByte: 200, most: 2_000_000_000 };
 const MOST_HEAP_BYTES = 48 * 2 ** 20;
 /** An endless loop that has kept this much would have filled the heap. */
 const ENDLESS_GROWTH = 4 * 2 ** 20;
@@ -28,7 +31,7 @@ const STACK_BYTES = 160 * 1024;
 const HEADROOM = 0.6;
 const WASM_PAGE_BYTES = 65_536;
 /** The price of work outside QuickJS. */
-const INSTRUCTIONS = { call: 200, byte: 2 };
+const INSTRUCTIONS = { call: 200, byte: 2, transpiled: 20 };
 
 const HASHES = new Map(Object.entries({ md5, sha1, sha224, sha256, sha384, sha512 }));
 const NATIVE = [
@@ -38,6 +41,8 @@ const NATIVE = [
   'library',
   'hash',
   'deriveKey',
+  'bcrypt',
+  'transpile',
   'runJobs',
   'promiseState',
   'promiseResult',
@@ -64,6 +69,12 @@ export class Machine {
   private pages: Pages;
   private hasChanged = false;
   private hostCalls = 0;
+  /** The instructions that the current or last event may take. */
+  private budget = MOST_INSTRUCTIONS;
+  /** The files that have raised it. */
+  private readonly loaded = new Set<string>();
+  /** The heap when the event began, or when it last loaded a file. */
+  private heapBefore = 0;
   /** Null outside an event. */
   private standstill: Standstill | null = null;
 
@@ -145,7 +156,7 @@ export class Machine {
 
   /** The instructions that the current or last event has taken. */
   get instructions(): number {
-    return MOST_INSTRUCTIONS - this.js.exports.fuel.value;
+    return this.budget - this.js.exports.fuel.value;
   }
 
   /** Counts work that is done for the guest. */
@@ -153,6 +164,16 @@ export class Machine {
     const { fuel } = this.js.exports;
     this.hostCalls++;
     fuel.value = Math.max(-1, fuel.value - instructions);
+  }
+
+  /** Lets this event take longer, because it loads a file. A loop that reads it again gains nothing. */
+  allowLoading(path: string, bytes: number): void {
+    const { fuel } = this.js.exports;
+    if (fuel.value < 0 || this.loaded.size === this.loaded.add(path).size) return;
+    const more = Math.min(LOADING.perFile + LOADING.perByte * bytes, LOADING.most - this.budget);
+    this.budget += more;
+    fuel.value += more;
+    this.heapBefore = this.heapBytes;
   }
 
   /** Returns the memory. Pages that equal those of the `others` are shared with them. */
@@ -181,7 +202,12 @@ export class Machine {
     this.hasChanged = true;
     js.exports.fuel.value = MOST_INSTRUCTIONS;
     for (const [specifier, version] of Object.entries(modules)) {
-      this.host = { installed: () => version, now: () => 0, random: () => 0.5 } as Partial<Host> as Host;
+      this.host = {
+        installed: () => version,
+        packageFolder: () => null,
+        now: () => 0,
+        random: () => 0.5,
+      } as Partial<Host> as Host;
       if (this.ask('preload', specifier) === null) throw new Error(js.takeException().text);
     }
     js.exports.qjs_run_gc();
@@ -195,7 +221,9 @@ export class Machine {
     this.host = host;
     this.hasChanged = true;
     this.standstill = new Standstill();
-    const heapBefore = this.heapBytes;
+    this.heapBefore = this.heapBytes;
+    this.budget = MOST_INSTRUCTIONS;
+    this.loaded.clear();
     js.exports.fuel.value = MOST_INSTRUCTIONS;
     try {
       const text = js.newString(JSON.stringify(event));
@@ -211,7 +239,7 @@ export class Machine {
       if (error instanceof Exited) return { kind: 'exited' };
       if (error instanceof StandsStill) return { kind: 'endless' };
       if (js.exports.fuel.value < 0)
-        return this.heapBytes - heapBefore > ENDLESS_GROWTH ? OUT_OF_MEMORY : { kind: 'endless' };
+        return this.heapBytes - this.heapBefore > ENDLESS_GROWTH ? OUT_OF_MEMORY : { kind: 'endless' };
       // Chromium and Safari have the first words, and Firefox the others.
       if (/Maximum call stack|too much recursion/.test(String(error))) return { kind: 'too-deep' };
       return { kind: 'fault', text: String(error) };
@@ -238,6 +266,10 @@ export class Machine {
     const { js } = this;
     const { exports } = js;
     this.charge(INSTRUCTIONS.call);
+    const afford = (instructions: number): boolean => {
+      this.charge(instructions);
+      return exports.fuel.value >= 0;
+    };
     switch (name) {
       case 'call':
         return this.call(js.textOf(first), js.textOf(second));
@@ -253,12 +285,14 @@ export class Machine {
         this.charge(INSTRUCTIONS.byte * bytes.length);
         return js.newBytes(HASHES.get(js.textOf(first))!(bytes));
       }
-      case 'deriveKey': {
-        const charge = (instructions: number): boolean => {
-          this.charge(instructions);
-          return exports.fuel.value >= 0;
-        };
-        return js.newBytes(deriveKey(js.textOf(first), HASHES, charge));
+      case 'deriveKey':
+        return js.newBytes(deriveKey(js.textOf(first), HASHES, afford));
+      case 'bcrypt':
+        return js.newString(bcrypt(js.textOf(first), js.textOf(second), afford));
+      case 'transpile': {
+        const source = js.textOf(second);
+        this.charge(INSTRUCTIONS.transpiled * source.length);
+        return js.newString(JSON.stringify(transpile(js.textOf(first), source)));
       }
       case 'promiseState':
         return js.newString(['pending', 'fulfilled', 'rejected'][exports.qjs_promise_state(first)] ?? 'pending');

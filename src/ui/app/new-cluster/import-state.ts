@@ -29,6 +29,7 @@ import {
 export interface Source {
   files: Readonly<Record<string, string>>;
   name?: string;
+  dependencies?: ImportRequest['dependencies'];
   /** Each stack's files, in the order of `docker stack deploy -c`. Empty: the importer finds them. */
   stacks: readonly (readonly string[])[];
   skipped?: readonly string[];
@@ -107,6 +108,7 @@ function buildRequest(): ImportRequest {
     ...(stackName !== null && { stackName: stackName.trim() }),
     ...(source && { files: source.files, onlyUsed: true }),
     ...(source?.unread && { unread: source.unread }),
+    ...(source?.dependencies && { dependencies: source.dependencies }),
     ...(source?.name && { name: source.name }),
     ...(stackFiles ? { stackFiles } : { text }),
   };

@@ -77,7 +77,7 @@ export function openFiles(pendingFiles: Promise<ChosenFile[]> | ChosenFile[]): v
     if (isOnSheet && !isMarkdownName(onlyFile?.path ?? '') && foundInOnlyFile.every(isSheetMaterial))
       return (await retrying(() => import('../../features/sheet/setup-dialog.tsx'))).openSetup(chosen);
     if (onlyFile && text === null) throw new Error(`${onlyFile.path}: ${encodingProblem()}`);
-    const folder = await unlessAborted(signal, readFiles(chosen));
+    const folder = await unlessAborted(signal, readFiles(chosen, { withPackages: true }));
     openDialog('open');
     const found = onlyFile ? foundInOnlyFile : recogniseFolder(folder.files);
     // A pasted stack file may need these files.

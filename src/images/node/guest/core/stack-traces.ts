@@ -2,7 +2,7 @@
 
 import { inV8Words } from './v8-words.ts';
 
-/** The program's files that have been compiled, and by how many columns we have shifted their first lines. */
+/** The program's files that have been compiled, and by how many columns we have shifted their first lines. A package's have no text. */
 export const sources = new Map<string, { text: string; shift: number }>();
 
 interface Place {
@@ -55,7 +55,7 @@ Object.defineProperty(Error.prototype, 'name', {
 /** Returns the line of the program in which an error arose, as Node.js prints it above an uncaught one. */
 export function excerptOf(stack: string): string {
   const [, file = '', line, column] = /^ {4}at (?:.* \()?(.+):(\d+):(\d+)\)?$/m.exec(stack) ?? [];
-  if (!sources.has(file)) return '';
+  if (!sources.get(file)?.text) return '';
   const text = lineAt({ file, line: Number(line), column: 1 });
   return `${file}:${line}\n${text}\n${text.slice(0, Number(column) - 1).replace(/[^\t]/g, ' ')}^\n\n`;
 }

@@ -6,7 +6,17 @@ import { library, majorVersion, native } from '../core/host.ts';
 import { sources } from '../core/stack-traces.ts';
 import { reword } from '../core/v8-words.ts';
 import { gap } from '../gaps.ts';
-import { findFile, findProvided, isPath, loadProvided, nearestManifest, readSource } from './resolve.ts';
+import { findPackage } from './packages.ts';
+import {
+  findFile,
+  findInFolder,
+  isInPackage,
+  isPath,
+  loadProvided,
+  nearestManifest,
+  readSource,
+  typeScriptTool,
+} from './resolve.ts';
 
 export interface Module {
   id: string;
@@ -16,6 +26,7 @@ export interface Module {
   loaded: boolean;
   parent: Module | null;
   children: Module[];
+  require(specifier: string): unknown;
 }
 
 type Wrapper = (exports: unknown, require: unknown, module: Module, file: string, folder: string) => void;
@@ -23,14 +34,17 @@ type Wrapper = (exports: unknown, require: unknown, module: Module, file: string
 const WRAPPER_START = '(function (exports, require, module, __filename, __dirname) {';
 const IMPORT_OR_EXPORT = /^\s*(import\b\s*[\w{*'"]|export\s)|\bimport\.meta\b/m;
 
+/** Packages only read its keys. */
+const extensions = Object.freeze({ '.js': loadFile, '.json': loadFile, '.node': loadFile });
+
 const cache: Record<string, Module> = Object.create(null);
 
 /** `main` is the module that was started, unless that is an ES module. `es-modules.ts` provides the other. */
 export const loader = {} as { main?: Module; requireEsModule(file: string): unknown };
 
-/** Returns the source to compile, and keeps it for stack traces. `start` is added to its first line. */
+/** Returns the source to compile, and keeps the program's own for stack traces. `start` is added to its first line. */
 export function prepared(file: string, text: string, start: string): string {
-  sources.set(file, { text, shift: start.length });
+  sources.set(file, { text: isInPackage(file) ? '' : text, shift: start.length });
   return start + text.replace(/^#!/, '//');
 }
 
@@ -42,15 +56,21 @@ export function compile(file: string, text: string): Wrapper {
 const detectsSyntax = (): boolean => majorVersion() >= 20;
 
 /** Node.js has stripped types since 22.18. */
-const stripsTypes = (file: string): boolean => /\.[cm]?ts$/.test(file) && majorVersion() >= 22;
+const stripsTypes = (file: string): boolean =>
+  /\.[cm]?ts$/.test(file) && (majorVersion() >= 22 || typeScriptTool() !== undefined);
 
 export function readCode(file: string): string {
   const text = readSource(file);
-  return stripsTypes(file) ? library<(file: string, text: string) => string>('part/typescript')(file, text) : text;
+  if (!stripsTypes(file)) return text;
+  const { compileToRun, stripTypes } = library<typeof import('./typescript.ts').default>('part/typescript');
+  const tool = typeScriptTool();
+  return tool ? compileToRun(file, text, tool) : stripTypes(file, text);
 }
 
 /** Whether a source that nothing marks as an ES module can only be one. */
 export function hasModuleSyntax(file: string, text: string): boolean {
+  // Searching a package's large files would take longer than compiling them.
+  if (isInPackage(file) && (text.includes('module.exports') || text.includes('exports.'))) return false;
   if (!detectsSyntax() || !(IMPORT_OR_EXPORT.test(text) || /\bawait\b/.test(text))) return false;
   try {
     compile(file, text);
@@ -62,7 +82,7 @@ export function hasModuleSyntax(file: string, text: string): boolean {
   }
 }
 
-export function formatOf(file: string): 'commonjs' | 'module' | 'json' {
+export function formatOf(file: string, read = (): string => readCode(file)): 'commonjs' | 'module' | 'json' {
   const extension = stripsTypes(file) ? extname(file).replace('ts', 'js') : extname(file);
   if (extension === '.node') gap('.node files');
   if (extension === '.json') return 'json';
@@ -72,7 +92,7 @@ export function formatOf(file: string): 'commonjs' | 'module' | 'json' {
   if (type === 'module' && /^\.[cm]?ts$/.test(extension))
     throw coded('ERR_UNKNOWN_FILE_EXTENSION', `Unknown file extension "${extension}" for ${file}`, TypeError);
   if (type === 'module' || type === 'commonjs') return type;
-  return hasModuleSyntax(file, readCode(file)) ? 'module' : 'commonjs';
+  return hasModuleSyntax(file, read()) ? 'module' : 'commonjs';
 }
 
 export function notFound(specifier: string, parent: Module | null): Error {
@@ -82,8 +102,27 @@ export function notFound(specifier: string, parent: Module | null): Error {
   return coded('MODULE_NOT_FOUND', `Cannot find module '${specifier}'${trail}`, Error, { requireStack });
 }
 
+function requireOfModule(this: Module, specifier: string): unknown {
+  return requireFor(this)(specifier);
+}
+
 export function newModule(filename: string, parent: Module | null): Module {
-  return { id: filename, path: dirname(filename), filename, exports: {}, loaded: false, parent, children: [] };
+  return {
+    id: filename,
+    path: dirname(filename),
+    filename,
+    exports: {},
+    loaded: false,
+    parent,
+    children: [],
+    require: requireOfModule,
+  };
+}
+
+/** A path that ends with a slash or a dot means a folder, even if a file has its name. */
+function findPath(folder: string, specifier: string): string | undefined {
+  const path = resolve(folder, specifier);
+  return /(^|\/)\.{0,2}$/.test(specifier) ? findInFolder(path) : findFile(path);
 }
 
 export function requireFor(module: Module): (specifier: string) => unknown {
@@ -92,7 +131,7 @@ export function requireFor(module: Module): (specifier: string) => unknown {
     if (typeof specifier !== 'string') throw wrongType('id', 'of type string', specifier);
     const name =
       found.get(specifier) ??
-      (isPath(specifier) ? findFile(resolve(module.path, specifier)) : findProvided(specifier, module.path));
+      (isPath(specifier) ? findPath(module.path, specifier) : findPackage(specifier, module.path, 'require'));
     if (name === undefined) throw notFound(specifier, module);
     found.set(specifier, name);
     return name;
@@ -101,7 +140,7 @@ export function requireFor(module: Module): (specifier: string) => unknown {
     const name = find(specifier);
     return name.startsWith('/') ? loadFile(name, module) : loadProvided(name);
   }
-  return Object.assign(require, { resolve: find, cache, main: loader.main });
+  return Object.assign(require, { resolve: find, cache, main: loader.main, extensions });
 }
 
 function parseJson(file: string, text: string): unknown {
@@ -128,7 +167,9 @@ function run(module: Module, text: string): void {
 /** Returns the file's exports. */
 export function loadFile(file: string, parent: Module | null, isMain = false): unknown {
   if (cache[file]) return cache[file].exports;
-  const format = formatOf(file);
+  let code: string | undefined;
+  const read = (): string => (code ??= readCode(file));
+  const format = formatOf(file, read);
   if (format === 'module') {
     if (!detectsSyntax()) throw coded('ERR_REQUIRE_ESM', `require() of ES Module ${file} not supported.`);
     return loader.requireEsModule(file);
@@ -138,7 +179,7 @@ export function loadFile(file: string, parent: Module | null, isMain = false): u
   cache[file] = module;
   try {
     if (format === 'json') module.exports = parseJson(file, readSource(file));
-    else run(module, readCode(file));
+    else run(module, read());
     module.loaded = true;
   } finally {
     if (!module.loaded) delete cache[file];

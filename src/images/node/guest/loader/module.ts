@@ -1,10 +1,11 @@
 /** `node:module`. */
 
 import { pathOfUrl } from '../core/file-url.ts';
-import { isRealModule } from '../real-names.ts';
+import { isRealModule, realModules } from '../real-names.ts';
 import { newModule, requireFor } from './commonjs.ts';
 
 export default {
+  builtinModules: realModules(),
   createRequire: (file: string | URL) => requireFor(newModule(pathOfUrl(String(file)), null)),
   isBuiltin: (name: string): boolean => isRealModule(name.replace(/^node:/, '')),
 };

@@ -1,7 +1,7 @@
 /** Starts the program, as the command `node` does. */
 
 import { join } from 'node:path';
-import { call, handlers, majorVersion, native, started } from '../core/host.ts';
+import { call, handlers, library, majorVersion, native, started } from '../core/host.ts';
 import { defineLazily } from '../core/lazy.ts';
 import { forgetRejections, lifecycle } from '../core/loop.ts';
 import { reword } from '../core/v8-words.ts';
@@ -103,6 +103,7 @@ handlers.start = (start) => {
   const require = requireFor(module);
   for (const name of [...valuesOf('--require'), ...valuesOf('--import')]) require(name);
   if ('file' in main) return runFile(main.file);
+  if ('tool' in main) return library<(args: string[]) => void>(`part/${main.tool}`)(start.args);
 
   defineLazily(globalThis, Object.fromEntries(EVAL_MODULES.map((name) => [name, () => require(name)])), false);
   if (valuesOf('--input-type').includes('module') || hasModuleSyntax(EVAL, main.source))

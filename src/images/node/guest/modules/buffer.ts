@@ -63,4 +63,24 @@ Object.assign(Buffer.prototype, {
   [Symbol.for('nodejs.util.inspect.custom')]: inspect,
 });
 
-export default { ...copy, atob, btoa, constants: { MAX_LENGTH: copy.kMaxLength, MAX_STRING_LENGTH: 2 ** 29 - 24 } };
+// Parsers call these undocumented methods for their speed.
+for (const encoding of ['ascii', 'base64', 'base64url', 'hex', 'latin1', 'ucs2', 'utf8'] as const)
+  Object.assign(Buffer.prototype, {
+    [`${encoding}Slice`](this: Buffer, start?: number, end?: number): string {
+      return this.toString(encoding, start, end);
+    },
+    [`${encoding}Write`](this: Buffer, text: string, offset = 0, length = this.length - offset): number {
+      return this.write(text, offset, length, encoding);
+    },
+  });
+
+const kStringMaxLength = 2 ** 29 - 24;
+
+export default {
+  ...copy,
+  atob,
+  btoa,
+  isUtf8: (bytes: Uint8Array): boolean => decodeUtf8(bytes) !== null,
+  kStringMaxLength,
+  constants: { MAX_LENGTH: copy.kMaxLength, MAX_STRING_LENGTH: kStringMaxLength },
+};

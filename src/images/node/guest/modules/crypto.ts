@@ -7,8 +7,7 @@ import { defineLazily } from '../core/lazy.ts';
 import { fillGaps, gap } from '../gaps.ts';
 import { bufferOf } from './bytes.ts';
 import { withCallback } from './callbacks.ts';
-
-type Data = string | ArrayBufferView;
+import { bytesOf, type Data, keys } from './crypto-keys.ts';
 
 const BLOCK_BYTES: Readonly<Record<string, number>> = {
   md5: 64,
@@ -26,12 +25,6 @@ function algorithmOf(name: string): string {
   if (Object.hasOwn(BLOCK_BYTES, algorithm)) return algorithm;
   if (/^(sha|blake|ripemd|rsa|sm3)/.test(algorithm)) gap(`the hash ${name}`);
   throw new Error('Digest method not supported');
-}
-
-function bytesOf(data: Data, name: string, encoding?: BufferEncoding): Buffer {
-  if (typeof data === 'string') return Buffer.from(data, encoding);
-  if (ArrayBuffer.isView(data)) return Buffer.isBuffer(data) ? data : bufferOf(data);
-  throw wrongType(name, 'of type string or an instance of Buffer, TypedArray, or DataView', data);
 }
 
 function digestOf(algorithm: string, parts: readonly Buffer[]): Buffer {
@@ -122,6 +115,11 @@ function getRandomValues<View extends ArrayBufferView>(view: View): View {
   return view;
 }
 
+function randomFillSync<View extends ArrayBufferView>(view: View, offset = 0, size = view.byteLength - offset): View {
+  getRandomValues(bufferOf(view).subarray(offset, offset + size));
+  return view;
+}
+
 /** These functions return their result, unless they are given a callback. */
 function withOptionalCallback(operation: (...args: never[]) => unknown): unknown {
   return (...args: never[]) => (typeof args.at(-1) === 'function' ? withCallback(operation) : operation)(...args);
@@ -131,7 +129,12 @@ const subtle = (): unknown => library('part/subtle');
 
 export default defineLazily(
   {
+    ...keys,
     createHash,
+    getHashes: (): string[] => Object.keys(BLOCK_BYTES),
+    getFips: (): number => 0,
+    pseudoRandomBytes: withOptionalCallback(randomBytes),
+    randomFill: withCallback(randomFillSync),
     createHmac,
     hash: (name: string, data: Data, encoding: BufferEncoding = 'hex') =>
       createHash(name).update(data).digest(encoding),
@@ -142,7 +145,7 @@ export default defineLazily(
     scrypt: withCallback(scryptSync),
     scryptSync,
     randomUUID,
-    randomFillSync: getRandomValues,
+    randomFillSync,
     getRandomValues,
     timingSafeEqual(a: Data, b: Data): boolean {
       const [first, second] = [bytesOf(a, 'buf1'), bytesOf(b, 'buf2')];

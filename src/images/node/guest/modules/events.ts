@@ -17,4 +17,11 @@ Object.assign(EventEmitter.prototype, {
   },
 });
 
-export default Object.assign(EventEmitter, { captureRejectionSymbol: Symbol.for('nodejs.rejection') });
+export default Object.assign(EventEmitter, {
+  captureRejectionSymbol: Symbol.for('nodejs.rejection'),
+  /** An `EventTarget` has no limit here. */
+  setMaxListeners(count: number, ...targets: Partial<InstanceType<typeof EventEmitter>>[]): void {
+    if (targets.length === 0) EventEmitter.defaultMaxListeners = count;
+    for (const target of targets) target.setMaxListeners?.(count);
+  },
+});

@@ -58,6 +58,10 @@ const process = Object.assign(emitter, {
   uptime: (): number => uptimeMs() / 1000,
   hrtime: Object.assign(hrtime, { bigint: (): bigint => BigInt(Math.round(uptimeMs() * 1e6)) }),
   memoryUsage: Object.assign(memoryUsage, { rss: (): number => memoryUsage().rss }),
+  cpuUsage: ({ user } = { user: 0 }): NodeJS.CpuUsage => ({ user: call('cpuTime') - user, system: 0 }),
+  /** Simplified: the simulated loop only counts what keeps it alive, and lists none of it. */
+  getActiveResourcesInfo: (): string[] => [],
+  umask: (mask?: number): number => (mask === undefined ? 0o022 : gap('changing process.umask')),
   getuid: (): number => started.user.uid,
   geteuid: (): number => started.user.uid,
   getgid: (): number => started.user.gid,

@@ -62,7 +62,22 @@ function fileURLToPath(url: string | URL): string {
 
 const pathToFileURL = (path: string): URL => new URL(`file://${encodeURI(resolve(path))}`);
 
+function resolveUrl(from: string, to: string): string {
+  // Source: the manual of `url.resolve`.
+  const url = new URL(to, new URL(from, 'resolve://'));
+  return url.protocol === 'resolve:' ? url.pathname + url.search + url.hash : url.href;
+}
+
+function urlToHttpOptions(url: URL): object {
+  const { protocol, hostname, hash, search, pathname, href, port, username, password } = url;
+  return {
+    ...{ protocol, hostname: hostname.replace(/^\[|\]$/g, ''), hash, search, pathname, path: pathname + search, href },
+    ...(port !== '' && { port: Number(port) }),
+    ...((username || password) && { auth: `${decodeURIComponent(username)}:${decodeURIComponent(password)}` }),
+  };
+}
+
 export default defineLazily(
-  { Url, parse, format, fileURLToPath, pathToFileURL },
+  { Url, parse, resolve: resolveUrl, urlToHttpOptions, format, fileURLToPath, pathToFileURL },
   { URL: () => URL, URLSearchParams: () => URLSearchParams },
 );

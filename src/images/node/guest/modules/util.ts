@@ -1,6 +1,6 @@
 import types from 'node:util/types';
 import { requireFunction } from '../core/errors.ts';
-import { library } from '../core/host.ts';
+import { library, majorVersion } from '../core/host.ts';
 import { defineLazily } from '../core/lazy.ts';
 import { type Operation, PROMISIFIED, withCallback } from './callbacks.ts';
 import { format } from './console.ts';
@@ -30,11 +30,12 @@ function inherits(child: { prototype: object }, parent: { prototype: object }): 
 
 function deprecate(original: Operation, message: string): Operation {
   let hasWarned = false;
-  return function (this: unknown, ...args) {
+  function deprecated(this: unknown, ...args: never[]): unknown {
     if (!hasWarned) process.emitWarning(message, 'DeprecationWarning');
     hasWarned = true;
-    return original.apply(this, args);
-  };
+    return new.target ? Reflect.construct(original, args, new.target) : original.apply(this, args);
+  }
+  return Object.assign(deprecated, original.prototype && { prototype: original.prototype });
 }
 
 /** Packages take this function when they load, and rarely call it. */
@@ -65,8 +66,48 @@ function styleText(
   return codes.reduceRight((inner, [on, off]) => `\x1b[${on}m${inner}\x1b[${off}m`, text);
 }
 
+function debuglog(section: string, onFirstUse?: (log: Operation) => void): Operation {
+  const isEnabled = (): boolean =>
+    (process.env.NODE_DEBUG ?? '').toUpperCase().split(',').includes(section.toUpperCase());
+  const log = (...args: unknown[]): void => {
+    if (isEnabled()) process.stderr.write(`${section.toUpperCase()} ${process.pid}: ${format(...args)}\n`);
+  };
+  onFirstUse?.(log);
+  return Object.defineProperty(log, 'enabled', { get: isEnabled });
+}
+
+function getCallSites(count = 10): object[] {
+  const frames = String(new Error().stack).matchAll(/^ {4}at (?:(.*) \()?(.+):(\d+):(\d+)\)?$/gm);
+  return [...frames].slice(0, count).map(([, functionName = '', scriptName, line, column]) => ({
+    ...{ functionName, scriptName },
+    ...{ lineNumber: Number(line), columnNumber: Number(column) },
+  }));
+}
+
+/** Node.js 23 has removed these, and old packages use them. */
+const REMOVED: Readonly<Record<string, (value: unknown) => boolean>> = {
+  isBoolean: (value) => typeof value === 'boolean',
+  isBuffer: (value) => Buffer.isBuffer(value),
+  isDate: (value) => value instanceof Date,
+  isError: (value) => value instanceof Error,
+  isFunction: (value) => typeof value === 'function',
+  isNull: (value) => value === null,
+  isNullOrUndefined: (value) => value === null || value === undefined,
+  isNumber: (value) => typeof value === 'number',
+  isObject: (value) => typeof value === 'object' && value !== null,
+  isRegExp: (value) => value instanceof RegExp,
+  isString: (value) => typeof value === 'string',
+  isUndefined: (value) => value === undefined,
+};
+
 export default defineLazily(
   {
+    getCallSites,
+    debuglog,
+    debug: debuglog,
+    isArray: Array.isArray,
+    _extend: Object.assign,
+    toUSVString: (text: unknown): string => String(text).toWellFormed(),
     format,
     inspect,
     inherits,
@@ -78,6 +119,9 @@ export default defineLazily(
     isDeepStrictEqual: (a: unknown, b: unknown): boolean => isDeepEqual(a, b, true),
   },
   {
+    ...Object.fromEntries(
+      Object.entries(REMOVED).map(([name, test]) => [name, () => (majorVersion() < 23 ? test : undefined)]),
+    ),
     formatWithOptions: () => inspector().formatWithOptions,
     stripVTControlCharacters: () => inspector().stripVTControlCharacters,
     // Node's parser follows this package.

@@ -13,7 +13,20 @@ export type Path = string | URL | Buffer;
 
 type Options<Fields> = BufferEncoding | null | undefined | ({ encoding?: BufferEncoding | null } & Fields);
 
-export const constants = { F_OK: 0, X_OK: 1, W_OK: 2, R_OK: 4, COPYFILE_EXCL: 1 };
+export const constants = {
+  F_OK: 0,
+  X_OK: 1,
+  W_OK: 2,
+  R_OK: 4,
+  COPYFILE_EXCL: 1,
+  O_RDONLY: 0,
+  O_WRONLY: 1,
+  O_RDWR: 2,
+  O_CREAT: 64,
+  O_EXCL: 128,
+  O_TRUNC: 512,
+  O_APPEND: 1024,
+};
 
 const MEANINGS: Readonly<Record<string, string>> = {
   ENOENT: 'no such file or directory',
@@ -30,7 +43,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
 
 function textOfPath(path: Path): string {
   if (typeof path === 'string') return path;
-  if (typeof path === 'number') gap('file descriptors');
+  if (typeof path === 'number') gap('a file descriptor in the place of a path');
   if (Buffer.isBuffer(path) || path?.href) return pathOfUrl(String(path));
   throw wrongType('path', 'of type string or an instance of Buffer or URL', path);
 }

@@ -5,6 +5,7 @@ import type { CallEnd } from '../../../../../protocol/network-call.ts';
 import type { Reply } from '../../../bridge.ts';
 import { abortError, coded } from '../../core/errors.ts';
 import { later, nextTick, type Task } from '../../core/loop.ts';
+import { gapError } from '../../gaps.ts';
 import { utf8Characters } from '../bytes.ts';
 import { setTimeoutOf } from '../timeout-event.ts';
 import { exchange, hangUpError } from './exchange.ts';
@@ -33,6 +34,7 @@ const DEFAULT_PORTS = { 'http:': 80, 'https:': 443 };
 /** Simplified: all agents share their connections, without a limit. */
 class Agent {
   readonly keepAlive: boolean;
+  readonly sockets = {};
 
   constructor({ keepAlive = false } = {}) {
     this.keepAlive = keepAlive;
@@ -48,6 +50,7 @@ export class ClientRequest extends OutgoingMessage {
   readonly path: string;
   readonly host: string;
   readonly protocol: Protocol;
+  readonly agent: Agent | false;
   readonly #port: number;
   readonly #mayReuse: boolean;
   #abort: Task | undefined;
@@ -59,7 +62,8 @@ export class ClientRequest extends OutgoingMessage {
       throw coded('ERR_INVALID_PROTOCOL', message, TypeError);
     }
     this.protocol = protocol;
-    this.#mayReuse = options.agent !== false && (options.agent ?? globalAgent).keepAlive;
+    this.agent = options.agent ?? globalAgent;
+    this.#mayReuse = this.agent !== false && this.agent.keepAlive;
     this.method = options.method?.toUpperCase() ?? 'GET';
     this.path = options.path || '/';
     this.host = options.hostname || options.host || 'localhost';
@@ -69,9 +73,16 @@ export class ClientRequest extends OutgoingMessage {
       this.setHeader('Host', this.#port === DEFAULT_PORTS[protocol] ? this.host : `${this.host}:${this.#port}`);
     if (options.auth) this.setHeader('Authorization', `Basic ${btoa(utf8Characters(options.auth))}`);
     if (options.timeout) this.setTimeout(options.timeout);
+    nextTick(() => this.#announceSocket());
     const { signal } = options;
     if (signal?.aborted) this.destroy(abortError(signal));
     signal?.addEventListener('abort', () => this.destroy(abortError(signal)));
+  }
+
+  /** Packages wait for the socket before they send a body or start their clock. */
+  #announceSocket(): void {
+    if (this.destroyed || this.listenerCount('socket') === 0) return;
+    this.emit('socket', new Socket({ address: this.host, port: this.#port }, () => this.destroy()));
   }
 
   setTimeout(timeoutMs: number, callback?: Task): this {
@@ -80,7 +91,13 @@ export class ClientRequest extends OutgoingMessage {
 
   [SEND](body: string, isLast: boolean): boolean {
     if (!isLast) return false;
-    const { Host, host, ...headers } = this._renderHeaders();
+    if (this.listenerCount('upgrade') > 0 && this.hasHeader('upgrade')) {
+      this.destroy(gapError('WebSocket'));
+      return true;
+    }
+    // Simplified: bodies are text, so no server is asked to compress one.
+    const sent = Object.entries(this._renderHeaders()).filter(([name]) => !/^(host|accept-encoding)$/i.test(name));
+    const headers = Object.fromEntries(sent);
     const origin = { host: this.host, port: this.#port, tls: this.protocol === 'https:' };
     const request = { method: this.method, path: this.path, host: String(this.getHeader('host')), headers, body };
     const listener = { answer: this.#answered.bind(this), error: this.destroy.bind(this) };
@@ -91,6 +108,7 @@ export class ClientRequest extends OutgoingMessage {
 
   #answered(reply: Reply, remote: CallEnd): void {
     const response = new IncomingMessage(new Socket(remote, () => this.destroy()), reply.headers, reply.body);
+    Object.assign(response, { req: this });
     response.statusCode = reply.status;
     response.statusMessage = STATUS_CODES[reply.status] ?? '';
     this.#finish();

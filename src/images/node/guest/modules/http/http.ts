@@ -1,6 +1,6 @@
 import { ClientRequest, clientOf } from './client.ts';
 import { IncomingMessage } from './incoming-message.ts';
-import { OutgoingMessage } from './outgoing-message.ts';
+import { OutgoingMessage, validateHeaderName, validateHeaderValue } from './outgoing-message.ts';
 import { Server } from './server.ts';
 import { ServerResponse } from './server-response.ts';
 import { METHODS, STATUS_CODES } from './status-codes.ts';
@@ -13,6 +13,8 @@ export default {
   IncomingMessage,
   OutgoingMessage,
   ClientRequest,
+  validateHeaderName,
+  validateHeaderValue,
   METHODS,
   STATUS_CODES,
 };

@@ -1,5 +1,6 @@
 import { Stream } from 'node:stream';
 import { coded } from '../../core/errors.ts';
+import { call } from '../../core/host.ts';
 import { nextTick, type Task } from '../../core/loop.ts';
 import { textOf } from '../bytes.ts';
 
@@ -13,7 +14,19 @@ const UNSENDABLE = /[^\t\x20-\x7e\x80-\xff]/;
 export const headersSent = (verb: string): Error =>
   coded('ERR_HTTP_HEADERS_SENT', `Cannot ${verb} headers after they are sent to the client`);
 
-/** What a server's response and a client's request share. */
+export function validateHeaderName(name: string): void {
+  if (typeof name !== 'string' || !TOKEN.test(name))
+    throw coded('ERR_INVALID_HTTP_TOKEN', `Header name must be a valid HTTP token ["${name}"]`, TypeError);
+}
+
+export function validateHeaderValue(name: string, value: HeaderValue): void {
+  if (value === undefined)
+    throw coded('ERR_HTTP_INVALID_HEADER_VALUE', `Invalid value "undefined" for header "${name}"`, TypeError);
+  if (UNSENDABLE.test(value as string))
+    throw coded('ERR_INVALID_CHAR', `Invalid character in header content ["${name}"]`, TypeError);
+}
+
+/** The base of a server's response and a client's request. */
 export abstract class OutgoingMessage extends Stream {
   headersSent = false;
   writableEnded = false;
@@ -36,12 +49,8 @@ export abstract class OutgoingMessage extends Stream {
 
   setHeader(name: string, value: HeaderValue): this {
     if (this.headersSent) throw headersSent('set');
-    if (typeof name !== 'string' || !TOKEN.test(name))
-      throw coded('ERR_INVALID_HTTP_TOKEN', `Header name must be a valid HTTP token ["${name}"]`, TypeError);
-    if (value === undefined)
-      throw coded('ERR_HTTP_INVALID_HEADER_VALUE', `Invalid value "undefined" for header "${name}"`, TypeError);
-    if (UNSENDABLE.test(value as string))
-      throw coded('ERR_INVALID_CHAR', `Invalid character in header content ["${name}"]`, TypeError);
+    validateHeaderName(name);
+    validateHeaderValue(name, value);
     this.#headers.set(name.toLowerCase(), [name, value]);
     return this;
   }
@@ -115,6 +124,8 @@ export abstract class OutgoingMessage extends Stream {
 
   #add(text: string, isLast: boolean): void {
     if (!this.headersSent) this._implicitHeader();
+    if (isLast && this.#headers.has('content-encoding') && this.getHeader('content-encoding') !== 'identity')
+      call('gap', 'A compressed body');
     this.writableEnded = isLast;
     this.#body += text;
     if (this.destroyed || this[SEND](this.#body, isLast)) this.#body = '';

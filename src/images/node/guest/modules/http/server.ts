@@ -81,6 +81,7 @@ export class Server extends ListeningServer<Socket> {
     unanswered.set(connection, response);
     this.sockets.add(socket);
     const hasListener = this.emit('connection', socket);
+    if (request.headers.upgrade && this.listenerCount('upgrade') > 0) call('gap', 'WebSocket');
     this.emit('request', request, response);
   }
 

@@ -1,0 +1,4 @@
+import { constants } from './fs/operations.ts';
+import { SIGNALS } from './signals.ts';
+
+export default { ...constants, ...SIGNALS };
