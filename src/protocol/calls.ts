@@ -334,9 +334,12 @@ export const CALLS = {
   }).answers<{ report: FailureReport | null }>(),
   /**
    * Runs the failure test for the checklist while time goes on, and posts `checklist-progress` with the `ticket`. The next
-   * such call cancels it and its remedies. Then the result is null.
+   * ticket cancels it and its remedies. Then the result is null. The same ticket again takes in the user's new requests and
+   * data, and gives null if there are none.
    */
   checklist: call({ ticket: integer() }).answers<{ checklist: Checklist | null }>(),
+  /** Cancels the latest checklist and its remedies. */
+  'checklist-stop': call({}),
   /** Tries the remedies for a promise that the latest checklist has found broken. */
   'promise-remedies': call({ promise: v.picklist(PROMISES) }).answers<{ found: Remedies | null }>(),
   /** Carries out one of the checklist's experiments in a new branch of the cluster, and plays it. */

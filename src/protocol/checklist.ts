@@ -24,8 +24,11 @@ export interface Breach {
 
 export interface PromiseVerdict {
   id: PromiseId;
-  /** `untested`: the stack gives nothing to try, or does not run. */
-  state: 'waiting' | 'kept' | 'broken' | 'untested';
+  /**
+   * `open`: nothing has failed, but a part could not be tried. `assumed`: it held, but only with `standIns`.
+   * `untested`: the stack gives nothing to try, or does not run.
+   */
+  state: 'waiting' | 'kept' | 'assumed' | 'open' | 'broken' | 'untested';
   /** Says which cases were tried and which were not, or why none was. */
   note: string;
   /** The services on which it rests, and whose real programs did not run. */

@@ -48,6 +48,8 @@ export interface Failure {
   place: FilePlace | null;
   /** The assumptions without which it might not have happened. */
   restsOn: readonly Premise[];
+  /** Why the simulator may be to blame. Only the checklist looks for that. */
+  excuse?: string;
 }
 
 export interface Premise {

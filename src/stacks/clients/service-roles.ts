@@ -6,6 +6,8 @@ import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 
 const WEB_SERVER = /(^|\/)(nginx|httpd|caddy)[^/]*$/;
 
+export const isWebServer = ({ image }: ServiceView): boolean => WEB_SERVER.test(image);
+
 /**
  * Returns true for the registry that Swarmscope supplies: that of `my-app`, of an import, or of Build and deploy. It is
  * no part of the user's application. A registry in a stack, or one that a tutorial creates, is the user's.

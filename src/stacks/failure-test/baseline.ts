@@ -6,6 +6,7 @@
 import { t } from '@lingui/core/macro';
 import { assess } from '../../diagnosis/assessment/assess.ts';
 import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
+import { retrying } from '../../lib/retry.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { homePath } from '../../protocol/host-files.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
@@ -14,15 +15,19 @@ import type { Start } from '../../protocol/start.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import { Observer } from '../../sandbox/observer/observer.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
+import { isSuppliedRegistry } from '../clients/service-roles.ts';
 import { filesInContainers } from './container-files.ts';
 import { type Marker, writeMarkers, writtenMarkers } from './data-markers.ts';
-import { submitForms, type Write } from './form-writes.ts';
 import { type Observation, STEP, watchPlan } from './plan-watch.ts';
 import { findRoutes, isBroken, type Route, works } from './routes.ts';
 import type { StackPlaces } from './stack-places.ts';
 import type { StackSource } from './stack-source.ts';
 import { startPlan } from './start-plan.ts';
 import { readSubjects, registriesOf, type Subject } from './subjects.ts';
+import { type Attempt, submitForm } from './use/attempts.ts';
+import { mayBeSilent } from './use/code-lines.ts';
+import type { OwnRequest } from './use/own-requests.ts';
+import type { Visit } from './use/visit.ts';
 
 export interface TestSettings {
   start: Start;
@@ -31,6 +36,8 @@ export interface TestSettings {
   maxOutage: number;
   /** The checklist judges only the source's stack, and demands more of it. The README lists what. */
   isChecklist: boolean;
+  /** The user's own requests, which only the checklist repeats. */
+  requests: readonly OwnRequest[];
 }
 
 export interface Baseline extends TestSettings {
@@ -48,6 +55,8 @@ export interface Baseline extends TestSettings {
   broken: ReadonlySet<string>;
   /** The services that run as they should. */
   services: readonly Subject[];
+  /** The ids of the services that listen on a port. */
+  listening: ReadonlySet<string>;
   /** Every route that was tried. */
   probed: readonly Route[];
   /** The routes that work. */
@@ -57,8 +66,10 @@ export interface Baseline extends TestSettings {
   markers: readonly Marker[];
   /** The user's own programs' writes outside every mount, by service id. Only the checklist looks. */
   looseFiles: ReadonlyMap<string, readonly string[]>;
-  /** The forms of those programs, which only the checklist submits, on a copy of its own. */
-  writes: readonly Write[];
+  /** The results of the checklist's visit to the pages. */
+  visit: Pick<Visit, 'answered' | 'gaps'>;
+  /** The pages' forms, which only the checklist submits, on a copy of its own. It adds the user's requests. */
+  attempts: readonly Attempt[];
 }
 
 /** A port that does not answer at first is tried again after this time. */
@@ -73,7 +84,7 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
   const earlier = world.snapshot();
   const foreign = earlier.services.filter(({ stack }) => isChecklist && stack !== source?.stack);
   const registries = registriesOf(earlier, source?.stack);
-  const ignored = new Set(foreign.flatMap(({ id }) => (registries.has(id) ? [] : id)));
+  const ignored = new Set(foreign.flatMap((one) => (registries.has(one.id) && !isSuppliedRegistry(one) ? [] : one.id)));
   const isOwn = (id: string): boolean => foreign.every((one) => one.id !== id);
   let settled = await settle(trial, ignored);
   // A deployment may have begun a rolling update.
@@ -92,9 +103,16 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
   const isGiven = (folder: string): boolean => paths.some((path) => path.startsWith(`${folder}/`));
   const written = writeMarkers(trial, isGiven, isChecklist);
   await trial.advance(SECOND);
-  const probed = await awaitRoutes(trial, Object.values(files), ({ reaches, misses }) =>
-    [...reaches, ...(misses ? [misses] : [])].some(isOwn),
-  );
+  const explore = async (copy: Trial): Promise<Visit> => {
+    const routes = (await findRoutes(copy, Object.values(files))).filter(({ reaches, misses }) =>
+      [...reaches, ...(misses ? [misses] : [])].some(isOwn),
+    );
+    if (!isChecklist) return { routes, answered: [], forms: [], gaps: [] };
+    // Its parsers are large, and the lessons' trials do without them.
+    const { visit } = await retrying(() => import('./use/visit.ts'));
+    return visit(copy, routes, { requests: settings.requests, mayBeSilent: mayBeSilent(settings) });
+  };
+  const { routes: probed, forms, ...visit } = await awaitRoutes(trial, explore);
   const snapshot = world.snapshot();
   const subjects = readSubjects(trial, places.nameOf);
   const broken = new Set(settled.short.map(({ service }) => service.id));
@@ -107,12 +125,14 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
   );
   const copy = trial.freeze();
   const used = isChecklist && services.some(({ isOwnCode }) => isOwnCode) ? copy() : null;
-  const writes = used ? await submitForms(used, probed, services) : [];
+  const attempts: Attempt[] = [];
+  if (used) for (const form of forms) attempts.push(await submitForm(used, form));
   return {
     ...settings,
     copy,
     looseFiles: used ? filesInContainers(used) : new Map(),
-    writes,
+    visit,
+    attempts,
     unmarkedCopy,
     ignored,
     snapshot,
@@ -122,6 +142,7 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
     subjects: new Map(subjects.map((one) => [one.id, one])),
     broken,
     services,
+    listening: new Set(world.listeningPorts().keys()),
     probed,
     routes: probed.filter(works),
     suspect: probed.filter(
@@ -162,18 +183,15 @@ function stopWebClients(trial: Trial): void {
 /**
  * Finds the routes, waiting if that makes more work. Without a health check, a task runs before its program listens.
  */
-async function awaitRoutes(
-  trial: Trial,
-  files: readonly string[],
-  counts: (route: Route) => boolean,
-): Promise<Route[]> {
+async function awaitRoutes(trial: Trial, explore: (copy: Trial) => Promise<Visit>): Promise<Visit> {
   const copy = trial.freeze();
-  const routes = (await findRoutes(copy(), files)).filter(counts);
-  if (routes.every(works)) return routes;
+  const first = await explore(copy());
+  if (first.routes.every(works)) return first;
   const later = copy();
   await later.advance(SLOW_START);
-  const more = (await findRoutes(later, files)).filter(counts);
-  if (more.filter(works).length <= routes.filter(works).length) return routes;
+  const second = await explore(later);
+  const successes = ({ routes, answered }: Visit): number => routes.filter(works).length + answered.length;
+  if (successes(second) <= successes(first)) return first;
   await trial.advance(SLOW_START);
-  return more;
+  return second;
 }

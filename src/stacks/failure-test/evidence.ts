@@ -32,6 +32,7 @@ export interface Evidence extends Observation {
   findings(): readonly Finding[];
   loggedError(serviceId: string): LoggedError | undefined;
   lastExit(serviceId: string): Exit | undefined;
+  excuseFor(subject: Subject): Pick<Failure, 'excuse'>;
 }
 
 export type Explanation = Pick<Failure, 'cause' | 'finding'> & Prevention;

@@ -18,6 +18,7 @@ import { StackPlaces } from './stack-places.ts';
 import { sourceOf } from './stack-source.ts';
 import { startPlan } from './start-plan.ts';
 import type { TestOrder } from './test-order.ts';
+import { ownRequestsOf } from './use/own-requests.ts';
 
 export interface TestResult {
   report: FailureReport;
@@ -46,7 +47,8 @@ export async function beginTest(options: TestOrder, isChecklist: boolean): Promi
   // The total is an estimate until the experiments are planned.
   onProgress({ done: 0, total: 2 * nodes.length + 4 * services.length, title: startPlan().title });
   const places = new StackPlaces(source, snapshot, isChecklist);
-  return prepareBaseline(trial, { start, places, source, maxOutage, isChecklist });
+  const requests = isChecklist ? ownRequestsOf(options) : [];
+  return prepareBaseline(trial, { start, places, source, maxOutage, isChecklist, requests });
 }
 
 async function runAll(options: TestOrder): Promise<TestResult> {

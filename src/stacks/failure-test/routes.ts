@@ -3,7 +3,7 @@
 import type { Service } from '../../docker/engine-api.ts';
 import { decodeBase64Text } from '../../lib/base64.ts';
 import type { RequestHop } from '../../protocol/connection-view.ts';
-import type { CallResult, LoadOrder } from '../../protocol/network-call.ts';
+import type { CallRequest, CallResult, LoadOrder } from '../../protocol/network-call.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import { managerOf, type Standing, standingsOf } from '../../sandbox/observer/standing.ts';
@@ -24,6 +24,10 @@ export interface Route {
   isRefused?: boolean;
   /** The same for a stand-in. Only the checklist counts that, since a file of the real program may set its port. */
   isRefusedByStandIn?: boolean;
+  /** The connection was accepted. */
+  isConnected: boolean;
+  /** It should speak HTTP, and gave a patient client no answer. Only the checklist looks. */
+  isSilent?: boolean;
   /** The id of the service whose labels ask for this route, if no request gets through to it. */
   misses?: string;
   /** The ids of the services that the request passed through. */
@@ -41,6 +45,8 @@ const MOST_NODES_TRIED = 3;
 /** Each route is a load generator, of which saved work holds a limited number. */
 export const MOST_ROUTES = 24;
 export const REQUEST_TIMEOUT_MS = 3000;
+/** As long as a browser waits, and a little longer than a proxy does. */
+export const PATIENT_MS = 65_000;
 const STEP = SECOND / 10;
 
 export const works = ({ status, misses }: Route): boolean => status !== null && status < 500 && !misses;
@@ -79,8 +85,8 @@ function mayUseDockerProvider(services: readonly Service[], files: readonly stri
 }
 
 /** A port without an answer is not enough, because it may speak another protocol than HTTP. */
-export const isBroken = ({ status, isRefused = false, misses }: Route): boolean =>
-  isRefused || misses !== undefined || (status ?? 0) >= 500;
+export const isBroken = ({ status, isRefused = false, isSilent = false, misses }: Route): boolean =>
+  isRefused || isSilent || misses !== undefined || (status ?? 0) >= 500;
 
 /** `files` are the texts that a proxy's configuration may be among. The trial is used up. */
 export async function findRoutes(
@@ -174,19 +180,25 @@ function addsTo(found: readonly Route[], route: Route): boolean {
   return [...route.reaches].some((id) => !found.some((other) => works(other) && other.reaches.has(id)));
 }
 
-type Target = Omit<Route, 'status' | 'reaches' | 'dialled'>;
+export type Target = Pick<Route, 'serviceId' | 'port' | 'node' | 'host' | 'path' | 'tls'>;
+type Message = Pick<CallRequest, 'method' | 'headers' | 'body'>;
 
-/** Sends one request, and waits for its end. With `form`, it posts these URL-encoded fields. */
-export async function send(trial: Trial, route: Target, form?: string): Promise<CallResult> {
+export const PLAIN_GET: Message = { method: 'GET', headers: {}, body: '' };
+
+/** Sends one request, and waits for its end. */
+export async function send(
+  trial: Trial,
+  { node, port, host, path, tls }: Target,
+  { method, headers, body }: Message = PLAIN_GET,
+  timeoutMs = REQUEST_TIMEOUT_MS,
+): Promise<CallResult> {
   const { world } = trial;
-  const { node, port, host, path, tls } = route;
   const hello = tls && { tls: { serverName: host, trusted: null, nowMs: 0 } };
-  const headers: Record<string, string> = form ? { 'Content-Type': 'application/x-www-form-urlencoded' } : {};
   const id = world.openConnection('outside', {
     kind: 'connect',
     target: { host: node, port, protocol: 'tcp' },
-    request: { protocol: 'http', method: form ? 'POST' : 'GET', path, host, headers, body: form ?? '', ...hello },
-    timeoutMs: REQUEST_TIMEOUT_MS,
+    request: { protocol: 'http', method, path, host, headers, body, ...hello },
+    timeoutMs,
   });
   let result: CallResult | undefined;
   while (!result) {
@@ -196,20 +208,34 @@ export async function send(trial: Trial, route: Target, form?: string): Promise<
   return result;
 }
 
-async function probe(trial: Trial, route: Target): Promise<Route> {
-  const { world } = trial;
-  const result = await send(trial, route);
-  const reaches = reachedBy(result.flow, world.snapshot()).add(route.serviceId);
+async function probe(trial: Trial, target: Target): Promise<Route> {
+  const result = await send(trial, target);
+  return routeOf(target, result, trial.world.snapshot());
+}
+
+export function routeOf(
+  { serviceId, port, node, host, path, tls }: Target,
+  result: CallResult,
+  after: Snapshot,
+): Route {
+  const reaches = reachedBy(result.flow, after).add(serviceId);
   const dialled = new Map(
-    hopsOf(result.flow, world.snapshot()).flatMap(({ from, to, target }) =>
+    hopsOf(result.flow, after).flatMap(({ from, to, target }) =>
       from && to ? [[to.workload.id, target.port] as const] : [],
     ),
   );
   const isRefused = !result.ok && result.reason === 'connection refused';
   // A port without TLS answers the handshake with 400.
-  const status = result.ok && !(route.tls && result.response.status === 400) ? result.response.status : null;
-  return { ...route, status, reaches, dialled, isRefused };
+  const status = result.ok && !(tls && result.response.status === 400) ? result.response.status : null;
+  const isConnected = result.connectMs !== undefined;
+  return { serviceId, port, node, host, path, tls, status, reaches, dialled, isRefused, isConnected };
 }
+
+/** Returns the id of the innermost service that has answered a request with a server error, or has left it unanswered. */
+export const sourceOfError = (flow: number, snapshot: Snapshot): string | undefined =>
+  hopsOf(flow, snapshot).findLast(({ to, request, outcome }) =>
+    outcome?.ok ? outcome.status >= 500 : to && /^[A-Z]+ \//.test(request),
+  )?.to?.workload.id;
 
 const hopsOf = (flow: number, { network }: Pick<Snapshot, 'network'>): readonly RequestHop[] =>
   network?.traces.find((trace) => trace.flow === flow)?.hops ?? [];

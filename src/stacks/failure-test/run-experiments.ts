@@ -13,6 +13,7 @@ import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import type { Baseline } from './baseline.ts';
 import { missingMarkers } from './data-markers.ts';
 import type { Evidence } from './evidence.ts';
+import { excuseFor } from './failures/excuses.ts';
 import { lastExit } from './failures/exits.ts';
 import { failuresOf } from './failures/failures.ts';
 import { loggedError } from './failures/own-errors.ts';
@@ -93,6 +94,7 @@ async function runRound(plans: readonly Plan[], baseline: Baseline, outcomes: Ma
         lostMarkers: missingMarkers(trial, own, (id) => baseline.subjects.get(id)?.cluster?.serviceIds),
         findings: () => diagnose(world, snapshot).findings,
         lastExit: (serviceId) => lastExit(world, serviceId),
+        excuseFor: (subject) => excuseFor(subject, trial, baseline),
         loggedError: (serviceId) => loggedError(trial, serviceId),
       };
       const experiment = experimentOf(evidence, earlier.now);

@@ -1,91 +1,121 @@
 /** Keeps the checklist up to date while its row is shown, and carries out its buttons. The test runs in the worker. */
 import { t } from '@lingui/core/macro';
 import type { Checklist, PromiseId, Remedy } from '../../protocol/checklist.ts';
-import type { Micros } from '../../protocol/events.ts';
+import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import { homePath } from '../../protocol/host-files.ts';
 import {
   endChecklistRun,
   isSameText,
   noteRemedies,
   resetChecklist,
+  resumeChecklistRun,
   setChecklistError,
   showVerdicts,
   useChecklist,
 } from '../state/checklist.ts';
 import { type ClusterState, eventsShown, onNewSession, useCluster } from '../state/cluster-store.ts';
 import { call, onMessage } from '../state/worker-client.ts';
-import { chooseFile, nameIn, openWorkspace, replaceText, textOf, useWorkspace } from '../state/workspace.ts';
-import { type FailedRequest, failedRequest, isCalm, withFailedRequest } from './failed-request.ts';
+import { chooseFile, markLines, nameIn, openWorkspace, replaceText, textOf, useWorkspace } from '../state/workspace.ts';
 import { buildAndDeploy } from './project.ts';
 import { leaveBreach, withChecklistError } from './watch-breach.ts';
 
 /** A deployment changes one service after another, so the test waits for a pause. */
 const PAUSE_MS = 200;
-const CHANGES = /^(service\.(created|updated|removed)|node\.(joined|removed|role))$/;
+/** A page sends its requests in a burst. */
+const USE_PAUSE_MS = 700;
+const CHANGES =
+  /^(service\.(created|updated|removed|rolled-back)|node\.(joined|removed|role|updated|availability)|input\.firewall)$/;
+/** The cluster is soon as it was before these. */
+const PASSING_FAULTS = /^(container-crash|raft-(?!release).*|election-spread)$/;
 
 /** Identifies the latest run, so that the answers to earlier ones are dropped. */
 let ticket = 0;
-let tested: { deployedAt: Micros | undefined; at: Micros } | null = null;
-/** What is known of the deployed version, which outlasts a further test of it. */
-let deployed: { project?: Checklist['project']; failed?: FailedRequest | null; filled?: string } = {};
+let tested: { deployedAt: Micros | undefined; at: Micros; event: EventId; branch: number } | null = null;
+/** The files of the deployed version, which outlast a further test of it. */
+let deployedProject: Checklist['project'] | undefined;
+/** How far the user had used the application when the worker was last told, and whether it is still at work on that. */
+let use = { key: '', isBusy: false };
 /** A remedy's commands are yet to follow its deployment. Until they have, the stack is known to fail. */
 let isRepairing = false;
+/** How many rows are shown. */
+let watchers = 0;
 let timer: ReturnType<typeof setTimeout> | undefined;
+
+function changesCluster(event: TraceEvent): boolean {
+  if (event.kind === 'input.fault') return !PASSING_FAULTS.test(event.data.kind);
+  if (event.kind === 'node.state') return event.data.state === 'ready' && event.data.from === 'down';
+  return CHANGES.test(event.kind);
+}
+
+/** An experiment that is being watched changes the cluster too. */
+function isWatching({ branch }: ClusterState): boolean {
+  const { watched } = useChecklist.getState();
+  return watched !== null && (watched.branch ?? branch) === branch;
+}
 
 function isOutdated(state: ClusterState): boolean {
   const { snapshot, branch, actions, time } = state;
   if (!tested || tested.deployedAt !== snapshot?.commands?.file?.at) return true;
-  // An experiment that is being watched changes services too.
-  const { watched } = useChecklist.getState();
-  if (watched && (watched.branch ?? branch) === branch) return false;
-  const { at } = tested;
-  if (hasGainedData(state)) return true;
-  const isUndone = actions.jumps > 0 && (time.newest ?? snapshot!.now) < at;
-  return isUndone || (eventsShown(state).findLast((event) => event.at <= at || CHANGES.test(event.kind))?.at ?? 0) > at;
-}
-
-function hasGainedData({ snapshot }: ClusterState): boolean {
-  const awaited = useChecklist.getState().checklist?.verdicts.find(({ awaitsData }) => awaitsData)?.awaitsData;
-  if (!awaited || !snapshot || snapshot.now <= tested!.at) return false;
-  const holdsData = (task: string): boolean =>
-    snapshot.machines.some(({ containers }) => containers.some(({ taskId, holds }) => taskId === task && holds?.count));
-  // A test of data that was there before would come to the same result again.
-  const key = snapshot.tasks.find(
-    ({ id, serviceId, desiredState }) =>
-      desiredState === 'running' && awaited.includes(serviceId ?? '') && holdsData(id),
-  )?.id;
-  if (!key || key === deployed.filled || !isCalm(snapshot, snapshot.now)) return false;
-  deployed.filled = key;
-  return true;
+  if (isWatching(state)) return false;
+  const { at, event: seen } = tested;
+  const isUndone = branch !== tested.branch || (actions.jumps > 0 && (time.newest ?? snapshot!.now) < at);
+  return (
+    isUndone || (eventsShown(state).findLast((event) => event.id <= seen || changesCluster(event))?.id ?? 0) > seen
+  );
 }
 
 function show(checklist: Checklist): void {
-  deployed.project ??= checklist.project;
-  showVerdicts(withFailedRequest({ ...checklist, project: deployed.project }, deployed.failed ?? null));
+  deployedProject ??= checklist.project;
+  showVerdicts({ ...checklist, project: deployedProject });
 }
 
-function noteFailedRequest({ snapshot, branch }: ClusterState): void {
-  const { checklist, watched } = useChecklist.getState();
-  if (deployed.failed || watched?.branch === branch) return;
-  deployed.failed = failedRequest(snapshot!);
-  if (deployed.failed && checklist) show(checklist);
+/** Has the user's new requests, and data that a database has gained, taken into account. */
+function noteUse(state: ClusterState): void {
+  const { typedRequest, machines, now } = state.snapshot!;
+  const { isRunning, checklist } = useChecklist.getState();
+  if (isRunning || !checklist || use.isBusy || isWatching(state) || (state.time.newest ?? now) > now) return;
+  const filled = machines.flatMap(({ containers }) => containers.filter(({ holds }) => holds?.count));
+  const key = `${typedRequest?.endedAt} ${filled.length}`;
+  if (key === use.key) return;
+  const [mine, own] = [ticket, { key, isBusy: true }];
+  use = own;
+  timer = setTimeout(async () => {
+    if (!isWatching(useCluster.getState())) await run(mine);
+    own.isBusy = false;
+    check(useCluster.getState());
+  }, USE_PAUSE_MS);
 }
 
 function check(state: ClusterState): void {
-  if (!state.snapshot || isRepairing) return;
-  if (!isOutdated(state)) return noteFailedRequest(state);
-  if (tested?.deployedAt !== state.snapshot.commands?.file?.at) deployed = {};
-  tested = { deployedAt: state.snapshot.commands?.file?.at, at: state.snapshot.now };
+  const { snapshot, branch } = state;
+  if (!snapshot || isRepairing || watchers === 0) return;
+  if (!isOutdated(state)) return noteUse(state);
+  const deployedAt = snapshot.commands?.file?.at;
+  const isRenewal = tested !== null && tested.deployedAt === deployedAt;
+  if (!isRenewal) {
+    deployedProject = undefined;
+    markLines('failure-test', []);
+  }
+  tested = { deployedAt, at: snapshot.now, event: snapshot.eventCount, branch };
+  use = { key: '', isBusy: false };
   const mine = ++ticket;
-  resetChecklist(true);
+  resetChecklist(true, isRenewal);
   clearTimeout(timer);
-  timer = setTimeout(() => void run(mine), PAUSE_MS);
+  timer = setTimeout(() => void run(mine).then(() => check(useCluster.getState())), PAUSE_MS);
 }
 
 /** Tests the stack now, and again after each change to it. Returns a function that stops that. */
 export function keepChecking(): () => void {
+  watchers++;
   check(useCluster.getState());
-  return useCluster.subscribe(check);
+  const stop = useCluster.subscribe(check);
+  return () => {
+    stop();
+    if (--watchers > 0 || !useChecklist.getState().isRunning) return;
+    // Nobody would see the result.
+    forget();
+    void withChecklistError(() => call({ call: 'checklist-stop' }).then(() => {}));
+  };
 }
 
 async function run(mine: number): Promise<void> {
@@ -142,17 +172,23 @@ export const applyRemedy = ({ files: { before, after }, commands, afterwards }: 
   });
 
 onMessage('checklist-progress', (message) => {
-  if (message.ticket === ticket) show(message.checklist);
+  if (message.ticket !== ticket) return;
+  resumeChecklistRun();
+  show(message.checklist);
 });
 
 onMessage('remedies-progress', ({ ticket: theirs, promise, remedies }) => {
   if (theirs === ticket) noteRemedies(promise, { remedies });
 });
 
-onNewSession(() => {
+function forget(): void {
   ticket++;
   tested = null;
-  isRepairing = false;
   clearTimeout(timer);
   resetChecklist(false);
+}
+
+onNewSession(() => {
+  isRepairing = false;
+  forget();
 });

@@ -1,6 +1,7 @@
 /** Stores the checklist: the five promises of the stack that was deployed last. `actions/checklist.ts` fills it in. */
 import { create } from 'zustand';
 import {
+  type Breach,
   type Checklist,
   goalOf,
   type PromiseId,
@@ -27,6 +28,8 @@ export interface ChecklistState {
   /** Null until the first experiment has ended. */
   checklist: Checklist | null;
   isRunning: boolean;
+  /** The same deployment is judged again because the cluster has changed. The caption then tells of that change first. */
+  isRenewal: boolean;
   /** Why the test, or the last action, failed. May be empty. */
   error: string;
   /** The promise that the user has picked in place of the goal. */
@@ -41,15 +44,32 @@ export interface ChecklistState {
 
 const EMPTY = { checklist: null, error: '', chosen: null, remedies: {}, announcement: null, watched: null };
 
-export const useChecklist = create<ChecklistState>()(() => ({ ...EMPTY, isRunning: false }));
+export const useChecklist = create<ChecklistState>()(() => ({ ...EMPTY, isRunning: false, isRenewal: false }));
 const set = useChecklist.setState;
 
 /** Returns the promise that the caption and the remedies are about. */
 export const shownVerdict = ({ checklist, chosen }: ChecklistState): PromiseVerdict | undefined =>
   checklist?.verdicts.find(({ id }) => id === chosen) ?? (checklist ? goalOf(checklist) : undefined);
 
-export const resetChecklist = (isRunning: boolean): void => set({ ...EMPTY, isRunning });
-export const showVerdicts = (checklist: Checklist): void => set({ checklist });
+export const resetChecklist = (isRunning: boolean, isRenewal = false): void => set({ ...EMPTY, isRunning, isRenewal });
+export const resumeChecklistRun = (): void => set({ isRunning: true });
+
+const breachIn = (checklist: Checklist | null, promise: string): string | undefined =>
+  JSON.stringify(checklist?.verdicts.find(({ id }) => id === promise)?.breach);
+
+/** Keeps the remedies of the promises that are still broken in the same way. */
+export function showVerdicts(checklist: Checklist): void {
+  set(({ checklist: old, remedies }) => ({
+    checklist,
+    remedies: Object.fromEntries(
+      Object.entries(remedies).filter(([id]) => breachIn(old, id) === breachIn(checklist, id)),
+    ),
+  }));
+}
+
+/** Returns the breach whose cause the editor marks: the first, unless the user has asked for another. */
+export const markedBreach = (state: ChecklistState): Breach | undefined =>
+  shownVerdict(state)?.breach ?? (state.checklist ? goalOf(state.checklist)?.breach : undefined);
 
 /** Returns a file of the tested project that the editor now has with another text. */
 function editedFile({ checklist }: ChecklistState, workspace: WorkspaceState): string | undefined {
@@ -72,7 +92,7 @@ export function useEditedFile(): string | undefined {
 
 export const endChecklistRun = (): void => set({ isRunning: false });
 export const setChecklistError = (error: string): void => set({ error });
-export const choosePromise = (chosen: PromiseId): void => set({ chosen, error: '' });
+export const choosePromise = (chosen: PromiseId): void => set({ chosen, error: '', isRenewal: false });
 export const announce = (announcement: Announcement | null): void => set({ announcement });
 export const noteWatchedBreach = (watched: ChecklistState['watched']): void => set({ watched });
 

@@ -24,6 +24,8 @@ interface LatestTest extends TestResult {
   lastInput: RecordedInput | undefined;
 }
 
+const MOST_COPIED_INPUTS = 200;
+
 const loadChecklist = () => retrying(() => import('../../stacks/failure-test/checklist/checklist.ts'));
 
 export class SessionFailureTest {
@@ -32,7 +34,9 @@ export class SessionFailureTest {
   /** Counts the cancellations, each of which ends the tests that were asked for before it. */
   #stops = 0;
   /** The checklist that was asked for last. */
-  #checklist: { ticket: number; judged?: JudgedStack | null } | null = null;
+  #checklist: { ticket: number; judged?: JudgedStack } | null = null;
+  /** A terminal forgets them as soon as time goes on. */
+  readonly #copiedInputs = new WeakMap<LoadedWorld, RecordedInput[]>();
 
   constructor(context: SessionContext) {
     this.#context = context;
@@ -65,9 +69,18 @@ export class SessionFailureTest {
     });
   }
 
+  #copiedInputsOf(loaded: LoadedWorld): RecordedInput[] {
+    const known = this.#copiedInputs.get(loaded) ?? [];
+    const all = [...new Set([...known, ...(loaded.routes?.copiedInputs ?? [])])].slice(-MOST_COPIED_INPUTS);
+    this.#copiedInputs.set(loaded, all);
+    return all;
+  }
+
   #orderFor(loaded: LoadedWorld, runner: CommandRunner): TestOrder {
     return {
       world: loaded.travel.shown,
+      run: loaded.travel.run,
+      copiedInputs: this.#copiedInputsOf(loaded),
       start: loaded.start,
       shells: { runner, terminalOn: (host) => loaded.terminals?.shellOf(host) },
       platform: this.#context.platform,
@@ -76,20 +89,31 @@ export class SessionFailureTest {
     };
   }
 
-  /** Fills in the checklist while time goes on. Returns null if a later one has taken its place. */
+  /**
+   * Fills in the checklist while time goes on. Returns null if a later one has taken its place. With the ticket of the
+   * latest one, it only takes in how the user has used the application since, and returns null if that is nothing new.
+   */
   async judge(ticket: number): Promise<Checklist | null> {
-    const mine = (this.#checklist = { ticket, judged: null as JudgedStack | null });
+    const mine = this.#checklist?.ticket === ticket ? this.#checklist : (this.#checklist = { ticket });
+    const earlier = mine.judged;
     const { loaded } = this.#context.current();
     const { judgeStack, unlessCancelled } = await loadChecklist();
     const runner = await loaded.unlessReplaced(loaded.commands());
     const isCancelled = (): boolean => loaded.isGone || this.#checklist !== mine;
     const post = (checklist: Checklist): void => this.#context.post({ type: 'checklist-progress', ticket, checklist });
     // Only the copying needs the cluster to itself, so the promise is wrapped.
-    const [judging] = await this.#context.exclusive(async () => [
-      isCancelled() ? null : unlessCancelled(judgeStack({ ...this.#orderFor(loaded, runner), isCancelled }, post)),
-    ]);
-    mine.judged = (await judging) ?? null;
-    return mine.judged?.checklist ?? null;
+    const [judging] = await this.#context.exclusive(async () => {
+      const order = { ...this.#orderFor(loaded, runner), isCancelled };
+      const isDue = !isCancelled() && (earlier?.hasNews(order) ?? true);
+      return [isDue ? unlessCancelled(judgeStack(order, post, earlier)) : null];
+    });
+    const judged = await judging;
+    if (judged) mine.judged = judged;
+    return judged?.checklist ?? null;
+  }
+
+  stopChecklist(): void {
+    this.#checklist = null;
   }
 
   async remedies(promise: PromiseId): Promise<Remedies | null> {

@@ -400,6 +400,7 @@ export class Session {
     },
     'failure-test': async ({ maxOutage, failOn }) => ({ report: await this.#failureTest.run({ maxOutage, failOn }) }),
     checklist: async ({ ticket }) => ({ checklist: await this.#failureTest.judge(ticket) }),
+    'checklist-stop': () => this.#failureTest.stopChecklist(),
     'promise-remedies': async ({ promise }) => ({ found: await this.#failureTest.remedies(promise) }),
     'watch-breach': ({ experiment }) => this.#failureTest.watchBreach(experiment),
     'stack-source': () => this.#failureTest.source(),

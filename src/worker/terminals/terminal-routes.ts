@@ -8,6 +8,7 @@ import type { TypedRequest } from '../../protocol/request-story.ts';
 import type { LiveReads, TerminalWaits } from '../../protocol/terminal-time.ts';
 import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import type { RecordedRun } from '../../sandbox/simulation/recorded-run.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import type { Shell } from '../../shell/shell.ts';
 import { CopiedFindings } from './copied-findings.ts';
 import { type Playhead, PlayheadRoute } from './playhead-route.ts';
@@ -46,6 +47,11 @@ export class TerminalRoutes {
     if (!this.#playhead.travel.isPast) return;
     this.#hasTypedInPast = true;
     this.#terminals.powerMayHaveChanged();
+  }
+
+  /** The inputs of the copy of the shown moment that the terminal in use has. */
+  get copiedInputs(): readonly RecordedInput[] {
+    return this.#routes.get(this.#lastHost)?.copy?.inputs ?? [];
   }
 
   /** The latest request that the terminal in use has sent on a copy of the shown moment. */

@@ -27,7 +27,9 @@ test('the starter breaks three promises, and its remedies lead to all five', asy
   expect(statesOf(checklist), 'the form gives the new volume its data').toEqual(ALL_KEPT);
   expect(checklist.verdicts[0].isReadOnly).toBeUndefined();
   expect((await stack.run('cat stack.yml')).match(/failure_action: rollback/g), 'also for db').toHaveLength(2);
+  expect(await stack.checkUse(), 'nothing is new').toBeNull();
   await stack.run('curl -s -d text=tea localhost:8080');
+  expect(statesOf(await stack.checkUse())).toEqual(ALL_KEPT);
 
   const node = (await stack.run('docker service ps -f desired-state=running --format {{.Node}} notes_db')).trim();
   await stack.swarm.fault('power-off', node);
@@ -85,9 +87,9 @@ test.each(Object.keys(OWN))('an own application with %s reaches all five', async
   const prepare = `docker service create -q --name registry -p 5000:5000 registry:3 && cd own && export TAG=1 &&
     docker build -q -t 127.0.0.1:5000/own:1 . && docker push -q 127.0.0.1:5000/own:1`;
   const stack = await CheckedStack.open('3+2', files, prepare, 'docker stack deploy -c stack.yml own');
-  const { applied } = await stack.follow();
+  const { applied, checklist } = await stack.follow();
   await stack.run('curl -s localhost');
-  expect(statesOf(await stack.check())).toEqual(ALL_KEPT);
+  expect(statesOf((await stack.checkUse()) ?? checklist)).toEqual(ALL_KEPT);
   expect(applied).toEqual(expect.arrayContaining(['Store the images on NFS', 'Store it on NFS']));
   if (name === 'Redis') expect(await stack.run('cat stack.yml')).toContain('--save 1 1');
 });
@@ -108,7 +110,7 @@ test('a rollback must also catch a version that crashes, and a stand-in is named
       update_config: { failure_action: rollback, monitor: 1s }
 `);
   const { verdicts } = await stack.check();
-  expect(verdicts[0]).toMatchObject({ state: 'kept', standIns: ['web'] });
+  expect(verdicts[0]).toMatchObject({ state: 'assumed', standIns: ['web'] });
   expect(verdicts[4].breach).toMatchObject({ experiment: 'broken-release:shop_web@crash' });
   const { found } = await stack.port.call({ call: 'promise-remedies', promise: 'rollback' });
   expect(found.remedies[0].changes[0].diff).toContain('monitor: 30s');

@@ -9,6 +9,7 @@ import { type Baseline, prepareBaseline } from '../baseline.ts';
 import { runExperiments } from '../run-experiments.ts';
 import { startPlan } from '../start-plan.ts';
 import { registriesOf } from '../subjects.ts';
+import { shapeOf, UNKNOWN } from '../use/page-call.ts';
 import { verdictsOf } from './verdicts.ts';
 
 const STACK_LABEL = 'com.docker.stack.namespace';
@@ -36,7 +37,9 @@ export async function firstStartBreach(baseline: Baseline): Promise<Breach | nul
   await trial.advance(REMOVAL);
   for (const { Spec } of services) trial.write(manager, 'POST', '/services/create', {}, withEmpty(Spec, emptied));
   await trial.advance(SECOND);
-  const fresh = await prepareBaseline(trial, baseline);
+  // An item that the user has asked for is rightly missing there.
+  const requests = baseline.requests.filter(({ isPlain, path }) => !isPlain || !shapeOf(path).includes(UNKNOWN));
+  const fresh = await prepareBaseline(trial, { ...baseline, requests });
   const plans = [startPlan()];
   const { experiment } = (await runExperiments(plans, fresh))[0]!;
   // The new services lack a registry's login, which says nothing about the files.

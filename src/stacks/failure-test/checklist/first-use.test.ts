@@ -99,14 +99,14 @@ test('a stand-in gets an example of a health check that works, and is named for 
   const stack = await typed(ghost(2368));
   await stack.swarm.time.advance(60);
   const { verdicts } = await stack.check();
-  expect(verdicts[0]).toMatchObject({ state: 'kept', isReadOnly: true });
+  expect(verdicts[0]).toMatchObject({ state: 'assumed', isReadOnly: true });
   const [, example] = /This image has node: `(.*)`/.exec(verdicts[3].breach.advice);
   const { project } = await stack.port.call({ call: 'export-project', host: 'node1', folder: '/home/docker/shop' });
   expect(project.files['DEPLOY.md']).toContain('Only a stand-in ran for blog.');
   await stack.write({ 'shop/s.yml': ghost(2368, `    ${example}\n    deploy: { replicas: 2 }\n`) });
   await stack.run(DEPLOY);
   const { state, breach } = (await stack.check()).verdicts[3];
-  expect([state, breach]).toEqual(['kept', undefined]);
+  expect([state, breach]).toEqual(['assumed', undefined]);
 });
 
 test('a health check without its tool is told one that the image has', async () => {

@@ -5,7 +5,6 @@ import type { Breach, Remedies, Remedy } from '../../../protocol/checklist.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import { appendOnlyAdvice, savesRarely } from '../failures/data.ts';
-import { hasFailed } from '../form-writes.ts';
 import { at, type Change, type Option, type Patient, stopFirst, together } from '../remedies/change.ts';
 import {
   changesFor,
@@ -22,6 +21,7 @@ import { homesOf } from '../remedies/homes.ts';
 import { sharedRegistry, sharedStorage } from '../remedies/shared-storage.ts';
 import { type Context, findFix, type Treatment, whyChangesCannotBeTried } from '../remedies/try-remedies.ts';
 import { PIN, startsFirst } from '../subjects.ts';
+import { hasFailed } from '../use/attempts.ts';
 
 /** `onRemedies` gets those that have passed so far. */
 export async function remediesFor(
@@ -111,8 +111,8 @@ function alternativesFor(problem: ProblemId, one: Patient): Option[][] {
       ];
     case 'dead-route':
     case 'stale-address':
-      // A health check cannot fix a failing form.
-      return one.baseline.writes.some(hasFailed) ? [] : [[...usual, checkOfPage(one)]];
+      // A health check cannot fix a failing write.
+      return one.baseline.attempts.some(hasFailed) ? [] : [[...usual, checkOfPage(one)]];
     case 'update-loses-requests':
       return [smoothUpdates(one)];
     case 'no-rollback':

@@ -3,16 +3,20 @@ import { t } from '@lingui/core/macro';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { duration, shortList } from '../../../diagnosis/words/wording.ts';
 import { type Breach, PROMISES, type PromiseId, type PromiseVerdict } from '../../../protocol/checklist.ts';
+import { replacesOwnCode } from '../../../protocol/execution.ts';
 import type { Experiment, ExperimentKind, Failure } from '../../../protocol/failure-test.ts';
+import { isRead } from '../../../sandbox/simulation/world-driver.ts';
 import type { Baseline } from '../baseline.ts';
 import { harmsData, lossBehind } from '../failures/data.ts';
-import { isAccepted } from '../form-writes.ts';
 import type { Plan } from '../plan.ts';
 import { coverageOf } from '../report.ts';
 import { isReached, routeText } from '../routes.ts';
 import { idOf } from '../run-experiments.ts';
 import type { Subject } from '../subjects.ts';
+import { type Attempt, isAccepted } from '../use/attempts.ts';
+import { callText, shapeOf } from '../use/page-call.ts';
 import { checkExample } from './check-example.ts';
+import { whyAnswersIsOpen } from './open-answers.ts';
 
 interface Case {
   experiment: Experiment;
@@ -22,7 +26,7 @@ interface Case {
 export const promiseOfKind = (kind: ExperimentKind): PromiseId =>
   kind === 'start' ? 'answers' : kind === 'update' ? 'updates' : kind === 'broken-release' ? 'rollback' : 'survives';
 
-/** The only judged service beside the stack is its registry. */
+/** The only judged service beside the stack is a registry that the user has made. */
 const isOfRegistry = ({ service }: Failure, { source }: Baseline): boolean => !service.startsWith(`${source?.stack}_`);
 
 function promiseOf({ experiment, failure }: Case, baseline: Baseline): PromiseId | null {
@@ -34,16 +38,23 @@ function promiseOf({ experiment, failure }: Case, baseline: Baseline): PromiseId
     : promiseOfKind(experiment.kind);
 }
 
+const casesOf = (ran: readonly Experiment[]): Case[] =>
+  ran.flatMap((experiment) => experiment.failures.map((failure) => ({ experiment, failure })));
+
+/** Returns true if the stack fails before any fault, whoever is to blame. */
+export const isDown = (ran: readonly Experiment[], baseline: Baseline): boolean =>
+  casesOf(ran).some((one) => promiseOf(one, baseline) === 'answers');
+
 /** `plans` are all that will run. An acceptance in the file keeps no promise. */
 export function verdictsOf(plans: readonly Plan[], ran: readonly Experiment[], baseline: Baseline): PromiseVerdict[] {
-  const cases = ran.flatMap((experiment) => experiment.failures.map((failure) => ({ experiment, failure })));
+  const cases = casesOf(ran);
   const waiting = plans.filter((plan) => ran.every(({ id }) => id !== idOf(plan)));
-  const isDown = cases.some((one) => promiseOf(one, baseline) === 'answers');
   return PROMISES.map((id): PromiseVerdict => {
     const standIns = standInsOf(id, baseline);
-    if (isDown && id !== 'answers')
+    if (id !== 'answers' && isDown(ran, baseline))
       return { id, state: 'untested', note: t`It is tried once the stack answers.`, standIns: [] };
-    const own = cases.filter((one) => promiseOf(one, baseline) === id);
+    const all = cases.filter((one) => promiseOf(one, baseline) === id);
+    const own = all.filter(({ failure }) => !failure.excuse);
     // Any experiment can lose data.
     const isOpen = waiting.some(({ kind }) => id === 'data' || promiseOfKind(kind) === id);
     // A failure that is known from the start gives way to one that can be watched.
@@ -54,19 +65,24 @@ export function verdictsOf(plans: readonly Plan[], ran: readonly Experiment[], b
       return { id, state: 'broken', note: breach.lead, standIns, breach };
     }
     if (isOpen) return { id, state: 'waiting', note: '', standIns };
+    if (all[0]) return { id, state: 'open', note: all[0].failure.excuse!, standIns };
     const empty = id === 'data' ? emptyStores(baseline) : [];
     if (empty.length > 0) {
       const names = namesOf(empty);
       const note = t`${names} holds nothing yet. Store something through your application, for example in the Browser.`;
       return { id, state: 'untested', note, standIns: [], awaitsData: empty.map((one) => one.id) };
     }
-    const isReadOnly = id === 'answers' && !baseline.writes.some(isAccepted);
+    const open = id === 'answers' && whyAnswersIsOpen(baseline);
+    if (open) return { id, state: 'open', note: open, standIns };
     const gap = whyUntested(id, plans, baseline);
-    return gap
-      ? { id, state: 'untested', note: gap, standIns: [] }
-      : { id, state: 'kept', note: scopeOf(id, ran, baseline), standIns, ...(isReadOnly && { isReadOnly }) };
+    if (gap) return { id, state: 'untested', note: gap, standIns: [] };
+    const isReadOnly = id === 'answers' && writesOf(baseline).length === 0;
+    const state = standIns.length > 0 ? 'assumed' : 'kept';
+    return { id, state, note: scopeOf(id, ran, baseline), standIns, ...(isReadOnly && { isReadOnly }) };
   });
 }
+
+const writesOf = ({ attempts }: Baseline): Attempt[] => attempts.filter((one) => !isRead(one) && isAccepted(one));
 
 const rootOf = ({ experiment, failure }: Case): Case => ({
   experiment,
@@ -102,18 +118,18 @@ const namesOf = (subjects: readonly Pick<Subject, 'name'>[]): string => shortLis
 function standInsOf(id: PromiseId, { services }: Baseline): string[] {
   // Where a known server keeps its data does not depend on its program.
   return services.flatMap(({ name, live, store, behaviour }) => {
-    const { standIn, ownPage } = live[0]!.container;
+    const { standIn, execution } = live[0]!.container;
     const isImitated =
       standIn ||
-      ownPage !== undefined ||
+      (execution && replacesOwnCode(execution)) ||
       (behaviour.response ?? behaviour.status ?? behaviour.ports ?? behaviour.calls) !== undefined;
     return isImitated && !(store && id === 'data') ? name : [];
   });
 }
 
 /** Returns the databases, if the user's own program has yet to store anything in any of them. */
-function emptyStores({ services, markers, writes }: Baseline): Subject[] {
-  if (writes.some(({ isStored }) => isStored)) return [];
+function emptyStores({ services, markers, attempts }: Baseline): Subject[] {
+  if (attempts.some(({ isStored }) => isStored)) return [];
   const stores = services.filter(
     ({ id, store, live }) => store && !live[0]!.container.standIn && markers.some(({ serviceId }) => serviceId === id),
   );
@@ -138,11 +154,18 @@ function scopeOf(id: PromiseId, ran: readonly Experiment[], baseline: Baseline):
   const { routes, services, markers } = baseline;
   switch (id) {
     case 'answers': {
-      const answers = shortList(routes.map((route) => `${routeText(route)} (${route.status})`));
-      const unreached = namesOf(services.filter((one) => !isReached(one.id, routes)));
+      const { visit, attempts } = baseline;
+      const shown = visit.answered.length > 0 ? visit.answered : routes;
+      const answers = shortList(shown.map((route) => `${routeText(route)} (${route.status})`));
+      const unreached = namesOf(
+        services.filter(({ id }) => ![...routes, ...attempts].some(({ reaches }) => reaches.has(id))),
+      );
+      const writes = shortList([
+        ...new Set(writesOf(baseline).map(({ method, path }) => callText({ method, path: shapeOf(path) }))),
+      ]);
       return sentences(
         t`Every service runs, and ${answers} answers.`,
-        baseline.writes.some(isAccepted) ? t`Its form can be submitted.` : t`Only reads were tried.`,
+        writes ? t`It accepts ${writes}.` : t`Only reads were tried.`,
         unreached && t`No request reached ${unreached}.`,
       );
     }

@@ -12,8 +12,8 @@ import type { Baseline } from '../baseline.ts';
 import { hostFolderOf, type LostMarker, volumeOptionsOf } from '../data-markers.ts';
 import { type Evidence, failure, findingAbout } from '../evidence.ts';
 import type { Subject } from '../subjects.ts';
+import { lineInCode } from '../use/code-lines.ts';
 import type { Writer } from '../writers.ts';
-import { lineInCode } from './exits.ts';
 import { guessedLabels, guessedSize, guessedStorage, isGuessedPath } from './premises.ts';
 import { versionAdvice } from './store-settings.ts';
 

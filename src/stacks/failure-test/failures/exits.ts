@@ -11,6 +11,7 @@ import type { World } from '../../../sandbox/simulation/world.ts';
 import type { Baseline } from '../baseline.ts';
 import type { Evidence, Exit } from '../evidence.ts';
 import type { Subject } from '../subjects.ts';
+import { lineInCode } from '../use/code-lines.ts';
 
 /** Returns the service's latest exit with an error since the last deployment. */
 export function lastExit(world: World, serviceId: string): Exit | undefined {
@@ -23,15 +24,6 @@ export function lastExit(world: World, serviceId: string): Exit | undefined {
     if (data.failedCheck !== undefined || (data.exitCode > 0 && !isStopped)) found = data;
   }
   return found;
-}
-
-/** Returns the first line of the project's JavaScript that matches. */
-export function lineInCode({ source }: Baseline, matches: (line: string) => boolean): FilePlace | null {
-  for (const [file, text] of Object.entries(source?.project ?? {})) {
-    const line = /\.[cm]?js$/.test(file) ? text.split('\n').findIndex(matches) + 1 : 0;
-    if (line > 0) return { file, line };
-  }
-  return null;
 }
 
 const LOST_CONNECTION =

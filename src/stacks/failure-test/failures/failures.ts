@@ -2,8 +2,9 @@
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Evidence } from '../evidence.ts';
 import { looseFiles, lostData, splitDatabases, twoWriters, unloggedWrites } from './data.ts';
+import { registryExcuse } from './excuses.ts';
 import { oldClients } from './old-clients.ts';
-import { brokenRoute, failedWrites } from './requests.ts';
+import { brokenRoute, failedAttempts } from './requests.ts';
 import { jointStops, outdatedMounts } from './store-settings.ts';
 import { failedDeployments, failedJobs, longOutages, shortages } from './tasks.ts';
 
@@ -12,7 +13,7 @@ export function failuresOf(evidence: Evidence): Failure[] {
   // Whether a rollback overtakes the task that is still stopping is a matter of chance, which no setting changes.
   const pairs = evidence.plan.kind === 'broken-release' ? [] : evidence.writerPairs;
   const failures = [
-    ...(own ? [own] : outages(evidence)),
+    ...(own ? [own] : outages(evidence).map((one) => withExcuse(one, evidence))),
     ...pairs.map((pair) => twoWriters(pair, evidence)),
     ...lostData(evidence),
     ...(evidence.plan.isBaseline
@@ -27,7 +28,7 @@ export function failuresOf(evidence: Evidence): Failure[] {
                 ...looseFiles(evidence),
                 ...unloggedWrites(evidence),
                 ...failedDeployments(evidence),
-                ...failedWrites(evidence),
+                ...failedAttempts(evidence),
               ]
             : []),
         ]
@@ -35,6 +36,12 @@ export function failuresOf(evidence: Evidence): Failure[] {
   ];
   const keyOf = ({ problem, service }: Failure): string => `${problem} ${service}`;
   return failures.filter((one, index) => failures.findIndex((other) => keyOf(other) === keyOf(one)) === index);
+}
+
+function withExcuse(failure: Failure, { plan, baseline, snapshot, excuseFor }: Evidence): Failure {
+  const subject = [...baseline.subjects.values()].find(({ service }) => service.name === failure.service);
+  if (!subject || !baseline.isChecklist) return failure;
+  return { ...failure, ...(plan.isBaseline ? excuseFor(subject) : registryExcuse(subject, failure, snapshot)) };
 }
 
 function outages(evidence: Evidence): Failure[] {

@@ -7,6 +7,7 @@ import { endOfLog, mostRelevantLine } from '../../../lib/error-line.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../../sandbox/copy/trial.ts';
 import { standingsOf } from '../../../sandbox/observer/standing.ts';
+import type { Baseline } from '../baseline.ts';
 import type { Explanation, LoggedError } from '../evidence.ts';
 import type { Subject } from '../subjects.ts';
 
@@ -14,17 +15,22 @@ import type { Subject } from '../subjects.ts';
 const LAST_LINES = 4;
 const ERROR_LINE = /error|exception|warning|fail|refused|denied/i;
 
-/** Returns the error that a task of the service has just logged. Asking for a log is an input, so it is done on a copy. */
-export function loggedError(trial: Trial, serviceId: string): LoggedError | undefined {
+/** Returns the last lines of a service's tasks, by their `id`. Asking for a log is an input, so it is done on a copy. */
+export function logsOf(trial: Trial, serviceId: string): { id: number; text: string }[] {
   const copy = trial.freeze()();
   const { world } = copy;
   const query = { stdout: '1', stderr: '1', tail: '50' };
   for (const { machine, container } of standingsOf(world.snapshot()).get(serviceId)?.live ?? [])
     copy.write(machine, 'GET', `/containers/${container.id}/logs`, query);
   world.advance(world.now + SECOND / 10);
-  const lines = world
+  return world
     .takeReplies()
     .flatMap((reply) => ('chunk' in reply && 'text' in reply.chunk ? { id: reply.id, text: reply.chunk.text } : []));
+}
+
+/** Returns the error that a task of the service has just logged. */
+export function loggedError(trial: Trial, serviceId: string): LoggedError | undefined {
+  const lines = logsOf(trial, serviceId);
   const errors = [...Map.groupBy(lines, ({ id }) => id).values()].flatMap((own) =>
     endOfLog(own, LAST_LINES).flatMap(({ text }) => (ERROR_LINE.test(text) ? text : [])),
   );
@@ -61,3 +67,7 @@ export function callToItself(
     setting: ['environment'],
   };
 }
+
+/** Returns true if the stack has a database, and the service has never tried to connect to anything but itself. */
+export const shunsStores = ({ id }: Subject, { services }: Baseline, { network }: Snapshot): boolean =>
+  services.some(({ store }) => store) && !network?.connections.some(({ from }) => from?.id === id);

@@ -1,7 +1,10 @@
 /** The failures in which requests fail although every service runs. */
 import { t } from '@lingui/core/macro';
 import { thrownError } from '../../../diagnosis/facts/situation/crash-line.ts';
+import { explainLoopback } from '../../../diagnosis/words/findings/loopback-words.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
+import { duration } from '../../../diagnosis/words/wording.ts';
+import { loopbackErrorIn } from '../../../docker/loopback-error.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -9,11 +12,13 @@ import { SECOND } from '../../../sandbox/copy/trial.ts';
 import { PATIENCE } from '../../../sandbox/observer/observer.ts';
 import { standingsOf } from '../../../sandbox/observer/standing.ts';
 import { type Evidence, explainFinding, failure, findingAbout } from '../evidence.ts';
-import { hasFailed } from '../form-writes.ts';
-import { hasRulesOnlyOnContainers, isTraefik, type Route, routeText } from '../routes.ts';
+import { hasRulesOnlyOnContainers, isTraefik, PATIENT_MS, type Route, routeText } from '../routes.ts';
 import type { Subject } from '../subjects.ts';
-import { lineInCode } from './exits.ts';
-import { callToItself, loggedError } from './own-errors.ts';
+import { hasFailed } from '../use/attempts.ts';
+import { handlerOf, loopbackInCode } from '../use/code-lines.ts';
+import { callText, isInstanceOf } from '../use/page-call.ts';
+import { excuseFor } from './excuses.ts';
+import { callToItself, loggedError, shunsStores } from './own-errors.ts';
 import { guessedLabels, guessedSettings, hasGuessedConfiguration } from './premises.ts';
 
 /**
@@ -47,11 +52,13 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
   // The innermost failure is the cause of the others.
   const finding =
     requestFindings.find(({ figures: { from } }) => servicesOnRoute.some(({ service }) => service.name === from)) ??
-    requestFindings.find(({ figures: { from, port } }) => from === null && port === route.port);
+    requestFindings.find(({ figures: { from, port } }) => from === null && port === route.port && !route.isSilent);
   const caller = servicesOnRoute.find(({ service }) => service.name === finding?.figures.from);
   const errorConnection = finding ? undefined : errorSource(route, snapshot);
   // Blames the unreached service, else the one whose call fails, else the one that answers 5xx, else the entry.
-  const subject = subjects.get(route.misses ?? '') ?? caller ?? subjects.get(errorConnection?.to?.id ?? '') ?? entry;
+  const silent = route.isSilent ? servicesOnRoute.findLast(({ isOwnCode }) => isOwnCode) : undefined;
+  const subject =
+    subjects.get(route.misses ?? '') ?? caller ?? subjects.get(errorConnection?.to?.id ?? '') ?? silent ?? entry;
   const login = finding ? undefined : findingAbout(subject.id, ['login-refused'], evidence);
   const explanation = route.misses && route.status === 404 ? null : explainFinding(finding ?? login, evidence);
   const { name } = subject;
@@ -60,13 +67,26 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
   const hasStaleAddress = !plan.isBaseline && caller !== undefined && finding?.figures.reason === 'no such address';
   const { text: log = '', trace = [] } = (errorConnection && evidence.loggedError(subject.id)) || {};
   const isOwnError = errorConnection && plan.isBaseline && !route.misses;
-  const selfCall = isOwnError ? callToItself(subject, snapshot, log) : null;
+  const isInCode = baseline.isChecklist && plan.isBaseline && subject.isOwnCode && !route.misses;
+  const loopback = isInCode ? loopbackInCode(subject, baseline) : undefined;
+  // A program may catch the error, and log nothing.
+  const unlogged =
+    loopback && !log && shunsStores(subject, baseline, snapshot) ? { ...explainLoopback(), setting: [] } : null;
+  const selfCall = isOwnError ? (callToItself(subject, snapshot, log) ?? unlogged) : null;
   const [thrown] = isOwnError && !selfCall && !explanation ? thrownError(baseline.source?.project ?? {}, trace) : [];
+  const patience = duration(PATIENT_MS / 1000);
   const fallbackCause = route.misses
     ? t`The labels of ${name} ask for that route, but ${proxy} answers 404 or not at all.`
     : status
       ? sentences(t`${name} answers with status ${status}.`, selfCall?.cause, log && t`Its log says: “${log}”`)
-      : t`The diagnosis finds no cause.`;
+      : route.isSilent
+        ? t`${name} accepts the request, but gives no answer within ${patience}.`
+        : t`The diagnosis finds no cause.`;
+  const handler = isInCode && (status || route.isSilent) && !explanation && !selfCall;
+  const place =
+    (thrown && { file: thrown.file, line: thrown.line }) ??
+    (selfCall && loopback) ??
+    (handler ? handlerOf({ method: 'GET', path: route.path }, baseline) : undefined);
   // A failure from the start may be due to values that the import made up. Then it is only 'unconfirmed'.
   const suspects = plan.isBaseline ? [...new Set([subject, entry])] : [];
   const restsOn = suspects.flatMap((one) => guessedSettings(one, baseline));
@@ -90,7 +110,7 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
       : ((explanation ?? selfCall)?.remedy ?? ''),
     setting: route.misses ? ['deploy', 'labels'] : callSetting,
     restsOn,
-    ...(thrown && { place: { file: thrown.file, line: thrown.line } }),
+    ...(place !== undefined && { place }),
     ...(route.misses &&
       route.status === 404 &&
       hasRulesOnlyOnContainers(subject.spec) && {
@@ -100,26 +120,42 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
   });
 }
 
-export function failedWrites(evidence: Evidence): Failure[] {
+/** A form's made-up values count only until the user has sent real ones. */
+export function failedAttempts(evidence: Evidence): Failure[] {
   const { baseline } = evidence;
-  return baseline.writes.filter(hasFailed).map(({ serviceId, path, body, status, aftermath }) => {
-    const log = aftermath && loggedError(aftermath(), serviceId)?.text;
+  const counted = baseline.attempts.filter(
+    (one) =>
+      hasFailed(one) &&
+      (one.source === 'form'
+        ? !baseline.requests.some((own) => own.isCurrent && isInstanceOf(one, own))
+        : one.source === 'user'),
+  );
+  return counted.map((one) => {
+    const { serviceId, source, body, status, aftermath } = one;
+    const trial = aftermath!();
+    const { text: log = '', trace = [] } = loggedError(trial, serviceId) ?? {};
     const subject = baseline.subjects.get(serviceId)!;
     const { name } = subject;
-    const handler = `.post(${path.replace(/\?.*/, '')},`;
-    const place = lineInCode(baseline, (line) => line.replace(/['"`\s]/g, '').includes(handler));
+    const call = callText(one);
+    const selfCall = loopbackErrorIn(log) && callToItself(subject, baseline.snapshot, log);
+    const [thrown] = /^\w+Error\b/.test(log) ? thrownError(baseline.source?.project ?? {}, trace) : [];
+    const inCode = selfCall ? loopbackInCode(subject, baseline) : (thrown ?? handlerOf(one, baseline));
+    const formCause =
+      status === null
+        ? t`After ${call} with \`${body}\`, ${name} does not answer.`
+        : t`After ${call} with \`${body}\`, ${name} answers with status ${status}.`;
+    const ownCause =
+      status === null ? t`${name} does not answer ${call}.` : t`${name} answers ${call} with status ${status}.`;
     return failure(subject, evidence, {
       is: 'requests-failing',
       problem: 'dead-route',
-      symptom: t`${name} fails when its form is submitted.`,
-      cause: sentences(
-        status === null
-          ? t`After \`POST ${path}\` with \`${body}\`, ${name} does not answer.`
-          : t`After \`POST ${path}\` with \`${body}\`, ${name} answers with status ${status}.`,
-        log && t`Its log says: “${log}”`,
-      ),
-      setting: [],
-      ...(place && { place }),
+      symptom:
+        source === 'form' ? t`${name} fails when its form is submitted.` : t`${name} fails on your request ${call}.`,
+      cause: sentences(source === 'form' ? formCause : ownCause, selfCall?.cause, log && t`Its log says: “${log}”`),
+      remedy: selfCall?.remedy ?? '',
+      setting: selfCall?.setting ?? null,
+      ...(inCode && { place: { file: inCode.file, line: inCode.line } }),
+      ...excuseFor(subject, trial, baseline, one),
     });
   });
 }

@@ -15,8 +15,9 @@ import { CommandBlock } from '../../components/command-block.tsx';
 import { well } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { shownVerdict, useChecklist, useEditedFile } from '../../state/checklist.ts';
-import { markLines, nameIn, openWorkspace, useWorkspace } from '../../state/workspace.ts';
+import { nameIn, openWorkspace, useWorkspace } from '../../state/workspace.ts';
 import { ScrollCue } from '../../views/shared/scroll-cue.tsx';
+import { useMarkOfCause } from './cause-mark.ts';
 import { isReadyForHosts } from './checklist-words.ts';
 import { withCloseContext } from './close-context.ts';
 import { Diff } from './remedies.tsx';
@@ -26,6 +27,7 @@ export default function ChecklistPanel(): ReactNode {
   const isEdited = useEditedFile() !== undefined;
   const isDone = useChecklist(isReadyForHosts) && !isEdited;
   const error = useChecklist((state) => state.error);
+  useMarkOfCause();
   if (!verdict?.breach && !isDone && !error) return null;
   return (
     <section
@@ -44,6 +46,7 @@ function BrokenPromise({ promise, breach }: { promise: PromiseId; breach: Breach
   const isRunning = useChecklist((state) => state.isRunning);
   const host = useChecklist(({ checklist }) => checklist?.host);
   const { remedies = [], whyNone } = useChecklist((state) => state.remedies[promise]) ?? {};
+  const isAsked = useChecklist((state) => promise in state.remedies);
   const [opened, setOpened] = useState<string | null>(null);
   const file = useWorkspace((state) =>
     place && state.host === host ? nameIn(state.folder, homePath(place.file)) : null,
@@ -51,12 +54,8 @@ function BrokenPromise({ promise, breach }: { promise: PromiseId; breach: Breach
   const isOpen = useWorkspace((state) => file !== null && state.file === file);
   const line = place?.line ?? 0;
   useEffect(() => {
-    if (!isRunning) void findRemedies(promise);
-  }, [isRunning, promise]);
-  useEffect(() => {
-    markLines('checklist', file && line ? [{ file, line }] : []);
-    return () => markLines('checklist', []);
-  }, [file, line]);
+    if (!isRunning && !isAsked) void findRemedies(promise);
+  }, [isRunning, promise, isAsked]);
   const remedy = remedies.find(({ label }) => label === opened);
   const hasNone = whyNone !== undefined && remedies.length === 0;
   return (

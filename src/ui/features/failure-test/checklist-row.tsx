@@ -1,6 +1,6 @@
 /** The row of five promises above the picture. While it is shown, the failure test fills it in and the caption tells of it. */
 import { t } from '@lingui/core/macro';
-import { Check, Circle, type LucideIcon, Minus, Undo2, X } from 'lucide-react';
+import { Check, Circle, CircleDashed, CircleQuestionMark, type LucideIcon, Minus, Undo2, X } from 'lucide-react';
 import { type JSX, useEffect, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { PROMISES, type PromiseVerdict } from '../../../protocol/checklist.ts';
@@ -16,6 +16,8 @@ import { announcementOf, promiseName, shortPromiseName, standInCaveat, stateName
 const LOOKS: Record<PromiseVerdict['state'], { icon: LucideIcon; colours: string }> = {
   waiting: { icon: Circle, colours: 'bg-card text-t2' },
   kept: { icon: Check, colours: 'bg-card text-good' },
+  assumed: { icon: CircleDashed, colours: 'bg-card text-t2' },
+  open: { icon: CircleQuestionMark, colours: 'bg-card text-t2' },
   broken: { icon: X, colours: 'bg-danger-soft text-danger' },
   untested: { icon: Minus, colours: 'bg-card text-t2' },
 };
@@ -35,7 +37,9 @@ export default function ChecklistRow(): JSX.Element {
   useEffect(keepChecking, []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each press makes it news again.
   useEffect(() => {
-    announce(words && !isWatching ? { ...words, at: useCluster.getState().snapshot?.now ?? 0 } : null);
+    const { now = 0, lastAction } = useCluster.getState().snapshot ?? {};
+    const at = useChecklist.getState().isRenewal && lastAction ? lastAction.at - 1 : now;
+    announce(words && !isWatching ? { ...words, at } : null);
     return () => announce(null);
   }, [words, isWatching, presses]);
   const hasStandIns = standInCaveat(verdicts) !== '';

@@ -1,6 +1,7 @@
 /** Marks the errors of the moment that is shown in the workspace's files. */
 
 import { crashError } from '../../../diagnosis/facts/situation/crash-line.ts';
+import { markedBreach, useChecklist } from '../../state/checklist.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventsAfter, eventsUpTo } from '../../state/event-log.ts';
 import { terminalHistories } from '../../state/terminal-sessions.ts';
@@ -29,7 +30,10 @@ function commandErrors(files: Readonly<Record<string, string>>): LineMark[] {
   return buildError(files, failed.message, new Map(terminalHistories()).get(failed.host) ?? '');
 }
 
-/** Returns each service's latest crash since the last deployment. */
+/**
+ * Returns each service's latest crash since the last deployment. Once the checklist has a verdict, only a crash counts
+ * that breaks its promise, and not one that the program has got over, as while its database was starting.
+ */
 function crashes(files: Readonly<Record<string, string>>): LineMark[] {
   const { snapshot, events } = useCluster.getState();
   if (!snapshot) return [];
@@ -37,6 +41,16 @@ function crashes(files: Readonly<Record<string, string>>): LineMark[] {
   for (const event of eventsAfter(eventsUpTo(events.list, snapshot.eventCount), snapshot.commands?.file?.after ?? 0))
     if (event.kind === 'container.exited' && event.data.exitCode === 1)
       logs.set(event.data.serviceId, event.data.log ?? []);
-  const marks = snapshot.services.flatMap(({ id }) => crashError(files, logs.get(id) ?? []));
+  const state = useChecklist.getState();
+  const { service, experiment, place } = markedBreach(state) ?? {};
+  const isJudged = state.checklist !== null || state.isRenewal;
+  const marks = snapshot.services.flatMap(({ id, name, stack }) =>
+    crashError(files, logs.get(id) ?? []).filter(
+      ({ file, line }) =>
+        !isJudged ||
+        stack !== snapshot.commands?.file?.stack ||
+        (name === service && (experiment === 'start:' || (place?.line === line && place.file.endsWith(file)))),
+    ),
+  );
   return [...new Map(marks.map((mark) => [`${mark.file}:${mark.line}`, mark])).values()];
 }

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Globe, Minimize2 } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useState } from 'react';
 import { Button, CloseButton } from '../../components/button.tsx';
+import { useChecklist } from '../../state/checklist.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { showTab } from '../../state/dock.ts';
 import { useDocumentInFront } from '../../state/open-editors.ts';
@@ -107,6 +108,9 @@ function useFreshFiles(): boolean {
         if (eventsVersion !== before.eventsVersion || snapshot?.commands !== before.snapshot?.commands) refresh();
       }),
       useWorkspace.subscribe(({ files }, before) => files !== before.files && refresh()),
+      useChecklist.subscribe(({ checklist, chosen }, before) => {
+        if (checklist !== before.checklist || chosen !== before.chosen) refresh();
+      }),
       refresh.cancel,
     ];
     return () => {

@@ -1,0 +1,66 @@
+/** Says what keeps the first promise open although nothing has failed: the calls and services that could not be tried. */
+import { t } from '@lingui/core/macro';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
+import { shortList } from '../../../diagnosis/words/wording.ts';
+import type { Baseline } from '../baseline.ts';
+import { isBroken, routeText } from '../routes.ts';
+import { hasFailed, isAccepted } from '../use/attempts.ts';
+import { callText, isInstanceOf, type Request, shapeOf, UNKNOWN } from '../use/page-call.ts';
+
+const MOST_REASONS = 2;
+
+/** Returns null if nothing does. */
+export function whyAnswersIsOpen(baseline: Baseline): string | null {
+  const { visit, attempts, requests, probed } = baseline;
+  const successes: Request[] = [
+    ...attempts.filter(isAccepted),
+    ...visit.answered.map(({ path }) => ({ method: 'GET', path })),
+  ];
+  // Any page would pass for a call whose address is not known at all.
+  const scripted = successes.filter((one) =>
+    requests.some((own) => own.destination === 'empty' && isInstanceOf(own, one)),
+  );
+  const hasWorked = (call: Request): boolean =>
+    (/\w/.test(shapeOf(call.path)) || !call.path.includes(UNKNOWN) ? successes : scripted).some((one) =>
+      isInstanceOf(call, one),
+    );
+  const ownSuccesses = attempts.filter((one) => one.source !== 'form' && isAccepted(one));
+  const gaps = visit.gaps.filter(
+    ({ call, needsUser }) =>
+      !call || !(needsUser ? ownSuccesses.some((one) => isInstanceOf(call, one)) : hasWorked(call)),
+  );
+  const doubts = attempts.filter((one) => hasFailed(one) && !hasWorked(one));
+  // The visit ends at its first failure, even one that does not last.
+  const unsteady = shortList(probed.filter(isBroken).map(routeText));
+  const calls = [...gaps.flatMap(({ call, why }) => (why ? [] : call!)), ...doubts];
+  const untried = shortList([...new Set(calls.map(({ method, path }) => callText({ method, path: shapeOf(path) })))]);
+  const reasons = [
+    ...new Set(gaps.flatMap(({ why }) => why ?? [])),
+    unsteady && t`${unsteady} failed at first, and answered later.`,
+    untried && t`Not yet seen to work: ${untried}.`,
+  ].filter(Boolean);
+  const unused = reasons.length === 0 ? whyUnused(baseline) : null;
+  if (reasons.length === 0 && !unused) return null;
+  const canBeClosed = unused || untried || gaps.some(({ call }) => call);
+  return sentences(
+    ...reasons.slice(-MOST_REASONS),
+    unused,
+    canBeClosed && t`Use the application in the Browser or with curl, and your requests are tried too.`,
+  );
+}
+
+/** A 404 shows that a program listens, and not that it works. */
+function whyUnused({ visit, attempts, services, routes, listening }: Baseline): string | null {
+  const successes = [...visit.answered, ...attempts.filter(isAccepted)];
+  const hasServed = (id: string): boolean => successes.some(({ reaches }) => reaches.has(id));
+  const answers = shortList(routes.map((route) => `${routeText(route)} (${route.status})`));
+  if (routes.length > 0 && successes.length === 0) return t`Only ${answers} has answered so far.`;
+  const own = services.filter(({ isOwnCode }) => isOwnCode);
+  const stores = own.length > 0 ? services.filter(({ store }) => store) : [];
+  const idle = [
+    ...own.filter(({ id }) => listening.has(id) && !hasServed(id)),
+    ...(stores.some(({ id }) => hasServed(id)) ? [] : stores),
+  ];
+  const names = shortList(idle.map(({ name }) => name));
+  return routes.length > 0 && names ? t`No request that succeeded has reached ${names}.` : null;
+}
