@@ -19,7 +19,7 @@ import {
   targetOf,
 } from './network/browser-fetch.ts';
 import { type Answered, closeConnections, forgetConnections } from './network/keep-alive.ts';
-import { clearPageLog } from './page-log.ts';
+import { clearPageLog } from './network/page-log.ts';
 import { suggestedUrl } from './published.ts';
 
 /** The result of the last navigation. With `isReused`, its redirects too came over connections that were open already. */

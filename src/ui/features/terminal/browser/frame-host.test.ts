@@ -8,7 +8,7 @@ import { useBrowser } from './browser-state.ts';
 import type { FrameRequest, FrameResponse } from './frame/messages.ts';
 import { FrameHost } from './frame-host.ts';
 import { cookies } from './network/browser-fetch.ts';
-import { usePageLog } from './page-log.ts';
+import { usePageLog } from './network/page-log.ts';
 
 const settled = () => new Promise((resolve) => setTimeout(resolve));
 const ORIGIN = 'Access-Control-Allow-Origin';

@@ -18,7 +18,7 @@ import {
   type VisibleCookies,
 } from './frame/messages.ts';
 import { browserFetch, clusterNowMs, cookies, simulatedUrl } from './network/browser-fetch.ts';
-import { addNotice, setPending } from './page-log.ts';
+import { addNotice, setPending } from './network/page-log.ts';
 
 /** Further requests fail, as in a real browser that has run out of resources. */
 const MAX_PENDING = 500;
@@ -131,6 +131,8 @@ export class FrameHost {
       case 'cookie': {
         const access = { ...this.#url, nowMs: clusterNowMs(), senderNowMs: Date.now(), isScript: true };
         const refused = cookies.store(message.line.replace(/[\r\n].*/s, ''), access);
+        // A response that was already on its way has replaced the frame's copy with an older one.
+        this.#post({ type: 'cookies', ...this.#cookies() });
         return refused === null ? undefined : addNotice({ kind: 'cookie', subject: refused });
       }
       case 'store': {

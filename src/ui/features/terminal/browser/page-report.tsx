@@ -7,7 +7,7 @@ import { Button } from '../../../components/button.tsx';
 import { isPast, useCluster } from '../../../state/cluster-store.ts';
 import { addressOf, originOf } from './address.ts';
 import { useBrowser } from './browser-state.ts';
-import { type Exchange, type Notice, usePageLog } from './page-log.ts';
+import { type Exchange, type Notice, usePageLog } from './network/page-log.ts';
 
 const SECTION = 'flex-none overflow-y-auto border-t border-line px-5 py-1 text-small phone:px-[14px]';
 

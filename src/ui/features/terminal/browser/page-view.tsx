@@ -8,7 +8,7 @@ import { CodeLines } from '../../../components/code.tsx';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
 import { allowPageScripts, usePageScripts } from '../../../state/page-scripts.ts';
 import type { ShownPage } from './browser-state.ts';
-import { addNotice } from './page-log.ts';
+import { addNotice } from './network/page-log.ts';
 import { isPlain, PlainPage } from './plain-page.tsx';
 
 /** The single file has no second document, and a frame made from its own text would inherit its policy. */

@@ -1,7 +1,7 @@
 /** The messages between the Browser and its sandboxed frame. A page's scripts can forge the frame's, so they have a schema. */
 import * as v from 'valibot';
 import { DESTINATIONS } from '../../../../../protocol/browser-request.ts';
-import type { Cookie } from '../network/cookie-jar.ts';
+import type { Cookie } from '../cookie-jar.ts';
 
 /** `blocked` names an address that the real browser has refused to load, and `type` a file of the wrong media type. */
 const notice = v.picklist(['error', 'unsupported', 'blocked', 'type']);
@@ -76,5 +76,6 @@ export interface FrameStart extends VisibleCookies {
 export type BrowserMessage =
   /** A null response is a network error. */
   | ({ type: 'response'; id: number; response: FrameResponse | null } & VisibleCookies)
+  | ({ type: 'cookies' } & VisibleCookies)
   /** Back or Forward has led to another address of the same document. */
   | { type: 'moved'; url: string };

@@ -1,5 +1,5 @@
 /** The page's simulated cookies and web storage. The Browser keeps them, and this copy answers scripts at once. */
-import { CookieJar } from '../network/cookie-jar.ts';
+import { CookieJar } from '../cookie-jar.ts';
 import { post } from './channel.ts';
 import { pageUrl } from './location.ts';
 import type { FrameStart, StorageArea, VisibleCookies } from './messages.ts';

@@ -5,8 +5,7 @@ import type { CallAnswer, ConnectCall } from '../../../../../protocol/network-ca
 import { useCluster } from '../../../../state/cluster-store.ts';
 import { entryHost } from '../../../../state/entry-host.ts';
 import { addressOf, type HttpUrl, originOf, resolveLink } from '../address.ts';
-import { addNotice, type Exchange, logExchange } from '../page-log.ts';
-import { CookieJar, isLocalhost } from './cookie-jar.ts';
+import { CookieJar, isLocalhost } from '../cookie-jar.ts';
 import {
   type CorsFault,
   exposedHeaders,
@@ -16,6 +15,7 @@ import {
   responseFault,
 } from './cors.ts';
 import { sendWithKeepAlive } from './keep-alive.ts';
+import { addNotice, type Exchange, logExchange } from './page-log.ts';
 
 export interface BrowserRequest {
   url: HttpUrl;

@@ -1,9 +1,9 @@
 /** The requests of the Browser's current page, and the notices about all that it was denied or that failed in it. */
 import { create } from 'zustand';
-import type { HttpUrl } from './address.ts';
-import type { FrameNotice } from './frame/messages.ts';
-import type { CorsFault } from './network/cors.ts';
-import type { Answered } from './network/keep-alive.ts';
+import type { HttpUrl } from '../address.ts';
+import type { FrameNotice } from '../frame/messages.ts';
+import type { CorsFault } from './cors.ts';
+import type { Answered } from './keep-alive.ts';
 
 export interface Exchange extends Answered {
   method: string;
