@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { unpack } from '../../images/node/dependencies/archive.ts';
 import { decodeUtf8 } from '../../lib/decode-text.ts';
-import { withPackageFolders } from '../../ui/components/chosen-files.ts';
+import { listDroppedFiles, withPackageFolders } from '../../ui/components/chosen-files.ts';
 import { readFiles } from '../../ui/components/read-files.ts';
 import { withDependencies } from './with-dependencies.ts';
 
@@ -52,6 +52,33 @@ it('reads only the packages that the program may load', async () => {
     ...installed('', 'watcher', { bin: 'index.js' }),
   });
   expect(dependencies!.packages.map(({ name }) => name)).toEqual(['logger', 'needed', 'unlisted', 'views']);
+});
+
+it('reads the same from a dropped folder as from a chosen one', async () => {
+  const files = {
+    'package.json': { dependencies: { '@x/one': '^5' } },
+    ...installed('', '@x/one', { dependencies: { inner: '^5' } }),
+    ...installed('node_modules/@x/one/', 'inner'),
+    'node_modules/@x/one/lib/a.js': 'a',
+  };
+  const entryAt = (path: string) => {
+    const below = Object.keys(files).flatMap((key) =>
+      `/shop/${key}`.startsWith(`${path}/`) ? `/shop/${key}`.slice(path.length + 1) : [],
+    );
+    const names = [...new Set(below.map((rest) => rest.split('/')[0]))];
+    const content = files[path.slice('/shop/'.length)];
+    return {
+      ...{ name: path.split('/').at(-1), fullPath: path, isFile: names.length === 0, isDirectory: names.length > 0 },
+      file: (done) => done(new Blob([typeof content === 'string' ? content : JSON.stringify(content)])),
+      createReader: () => ({
+        readEntries: (done) => done(names.splice(0, 2).map((name) => entryAt(`${path}/${name}`))),
+      }),
+    };
+  };
+  const dropped = await listDroppedFiles({ items: [{ webkitGetAsEntry: () => entryAt('/shop') }], files: [] } as never);
+  const { dependencies } = await readFiles(dropped, { withPackages: true });
+  expect(dependencies!.trees[0]!.places).toEqual({ '@x/one': 0, '@x/one/node_modules/inner': 1 });
+  expect(dependencies).toEqual((await read(files)).dependencies);
 });
 
 it('stores a package once for two services, and none for a project that the import leaves out', async () => {

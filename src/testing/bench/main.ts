@@ -30,6 +30,7 @@ import { type Measurement, reaches, report, reportRow, type Section } from './me
 import { opening } from './opening.ts';
 import { ownCode } from './own-code.ts';
 import { placement } from './placement.ts';
+import { projectFolder } from './project-folder.ts';
 import { proposals } from './proposals.ts';
 import { release } from './release.ts';
 import { reopening } from './reopening.ts';
@@ -79,6 +80,7 @@ const sections: readonly Section[] = [
   release,
   dragging,
   sheets,
+  projectFolder,
   browser,
   tabMemory,
   largeClusters,

@@ -9,6 +9,8 @@ export const targets = {
   virtualSecondsPerSecond: 1000,
   /** 10,000 tasks on 1,000 machines, scheduler and store together. */
   placementMilliseconds: 100,
+  /** Reading a project with 20,000 files in `node_modules`. */
+  folderMilliseconds: 3000,
   /** Any cost of the page, as a multiple of the latest release's. */
   releaseRatio: 1.1,
   /** The times to the prompt and to a linked lesson's text, as multiples of those at 80abd5eb. */
