@@ -73,7 +73,10 @@ const ENDED_IN = {
    * PostgreSQL called every shutdown smart.
    */
   lenientConnections: 18,
-  /** A stand-in played a program that needed `tsc`, `ts-node`, `tsx`, `npx`, or an option of `nodemon`. */
+  /**
+   * A stand-in played a program that needed `tsc`, `ts-node`, `tsx`, `npx`, or an option of `nodemon`. A `RUN` step had no
+   * mounted files, and `COPY` could replace an empty `WORKDIR` by a file.
+   */
   noTools: 19,
 } as const;
 

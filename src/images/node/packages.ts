@@ -10,8 +10,7 @@ import { isRecord } from '../../protocol/is-record.ts';
 import { baseName } from '../catalogue/image-tools.ts';
 import { jsonObject } from '../servers/http-server.ts';
 import { CARRIED } from './dependencies/carried.ts';
-import { choiceIn, RECEIPT } from './dependencies/installed.ts';
-import { treeFor } from './dependencies/trees.ts';
+import { type Choice, treeFor } from './dependencies/trees.ts';
 
 export type Place = Pick<ProgramContext, 'image' | 'files' | 'dependencies'> & {
   readonly config: Pick<ProgramContext['config'], 'env' | 'mounts'>;
@@ -19,6 +18,8 @@ export type Place = Pick<ProgramContext, 'image' | 'files' | 'dependencies'> & {
 
 type Ranges = Record<string, string>;
 
+/** Every simulated installation leaves this file. It holds the `Choice`, if there is one. */
+const RECEIPT = 'node_modules/.package-lock.json';
 const INSTALLS = /^((npm|pnpm) (i|install|ci|clean-install|add)|yarn( install| add)?)$/;
 const INSTALL_STEP = /\b(p?npm (\S+ )*(i|install|ci)|yarn)\b(?!.* (-g|--global|global)\b)/;
 const OMITS_DEVELOPMENT = /^--(omit=dev|prod(uction)?(=true)?|only=prod(uction)?)$/;
@@ -93,7 +94,7 @@ export function installPackages(
     ...textsOf(manifest?.dependencies),
     ...Object.fromEntries(named.map((word) => word.split(/(?<=.)@/)).map(([name, range = 'latest']) => [name, range])),
   };
-  const earlier = (dependencies && choiceIn(files.read(`${folder}/${RECEIPT}`))?.names) ?? [];
+  const earlier = (dependencies && receivedIn(files, folder)?.names) ?? [];
   const choice =
     dependencies &&
     treeFor(dependencies, {
@@ -129,17 +130,33 @@ function withDependencies(wanted: Ranges): Ranges {
   return { ...Object.fromEntries(WITH_EXPRESS.map((name) => [name, 'latest'])), ...ofExpress4, ...wanted };
 }
 
+/** A step that the simulated shell could not follow is assumed to have installed what is listed. */
+const isInstallAssumed = (image: Place['image']): boolean | undefined =>
+  image?.history?.some(({ createdBy }) => !createdBy.includes('#(nop)') && INSTALL_STEP.test(createdBy)) &&
+  !Object.keys(image.files ?? {}).some((path) => path.endsWith(RECEIPT));
+
+const listedIn = (files: ContainerFiles, folder: string): Ranges =>
+  withDependencies(textsOf(manifestIn(files, folder)?.dependencies));
+
+function receivedIn(files: ContainerFiles, folder: string): Choice | null {
+  const { tree, names } = jsonObject(files.read(`${folder}/${RECEIPT}`) ?? '') ?? {};
+  return typeof tree === 'number' && Array.isArray(names) ? { tree, names: names.map(String) } : null;
+}
+
+/** Returns which of the project's own packages are installed in a folder. */
+export function choiceIn({ image, files, dependencies }: Place, folder: string): Choice | null {
+  if (!dependencies) return null;
+  return receivedIn(files, folder) ?? (isInstallAssumed(image) ? treeFor(dependencies, listedIn(files, folder)) : null);
+}
+
 /** Returns the version of the package that the code in a folder would find, or null. */
 export function installedVersion({ image, files }: Place, name: string, folder: string): string | null {
   if (!NAME.test(name)) return null;
-  // A step that the simulated shell could not follow is assumed to have installed what is listed.
-  const isAssumed =
-    image?.history?.some(({ createdBy }) => !createdBy.includes('#(nop)') && INSTALL_STEP.test(createdBy)) &&
-    !Object.keys(image.files ?? {}).some((path) => path.endsWith(RECEIPT));
+  const isAssumed = isInstallAssumed(image);
   for (let above = files.resolve(folder); ; above = parentOf(above)) {
     const version =
       textsOf(manifestIn(files, `${above}/node_modules/${name}`)).version ??
-      (isAssumed ? ownValue(withDependencies(textsOf(manifestIn(files, above)?.dependencies)), name) : undefined);
+      (isAssumed ? ownValue(listedIn(files, above), name) : undefined);
     if (version !== undefined || above === '/') return version ?? null;
   }
 }

@@ -3,6 +3,7 @@
  * Simplified: the step has no network, and fails only if a real one certainly would. A failed one leaves no container.
  */
 
+import type { ArchiveEntry } from '../../../lib/archive.ts';
 import { clientNames, imageClientNames } from '../../../lib/clients/names.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Random } from '../../kernel/random.ts';
@@ -13,6 +14,7 @@ import { platformOfImage } from '../../runtime/platforms.ts';
 import type { ProgramContext } from '../../runtime/program.ts';
 import { validateUser } from '../../runtime/users.ts';
 import { runcFailed } from '../../runtime/validate-config.ts';
+import { boundFiles, unbind } from './bound-files.ts';
 import { type Instruction, listOf } from './dockerfile.ts';
 
 export interface RunStep {
@@ -41,19 +43,26 @@ export interface RunResult {
 const FLAGS = /^(--\S+\s+)+/;
 const DEFAULT_SHELL = ['/bin/sh', '-c'];
 
-export function runStep(step: RunStep): RunResult {
+/** `buildContext` holds the files that the step can mount. */
+export function runStep(step: RunStep, buildContext: readonly ArchiveEntry[]): RunResult {
   if (step.earlier.includes('lenientBuilds')) return { files: filesAfterLenientRun(step), isExact: false, output: '' };
   const { library, image, instruction } = step;
   const error = validateUser(library, image, step.earlier, image.user ?? '');
   if (error && !step.earlier.includes('standInCode')) return { files: image.files, isExact: false, output: '', error };
   const argv = commandOf(instruction, image.shell ?? DEFAULT_SHELL);
   const tree: FileTree = { ...image.files };
-  const hasMounts = FLAGS.exec(instruction.rest)?.[0].includes('--mount') === true;
+  const flags = FLAGS.exec(instruction.rest)?.[0] ?? '';
+  const context = contextOf(step, tree);
+  const bound = step.earlier.includes('noTools')
+    ? {}
+    : boundFiles(flags, buildContext, (path) => context.files.resolve(path));
+  Object.assign(tree, bound);
   const { status, refusal, output, assumed, isExact, hasRunCode } = library.runStep(
-    contextOf(step, tree),
+    context,
     argv,
-    hasMounts,
+    flags.includes('--mount'),
   );
+  unbind(tree, bound, image.files);
   const printed = output.map(({ stream, text }) => (stream === 'stderr' ? `\x1b[91m${text}\x1b[0m` : text)).join('');
   const ending = /[^\n]$/.test(output.at(-1)?.text ?? '') ? '\n' : '';
   const note = `swarmscope: not simulated, and assumed to succeed: ${assumed.join(', ')}.\n`;

@@ -153,7 +153,9 @@ function perform(daemon: Daemon, call: Call, build: Build, instruction: Instruct
   // Applies the instruction, and prints what the classic builder would.
   const container = isCopy(instruction) ? '' : hexId(daemon.host.random('build')).slice(0, 12);
   const run =
-    instruction.name === 'RUN' ? runStep({ ...placeOf(daemon, build.image, build.variables), instruction }) : null;
+    instruction.name === 'RUN'
+      ? runStep({ ...placeOf(daemon, build.image, build.variables), instruction }, build.files)
+      : null;
   const copy = isCopy(instruction) ? copied(daemon, call, build, instruction, args) : null;
   const { files } = copy ?? run ?? build.image;
   const salt = build.usesCache ? daemon.state.disk.id : container;
@@ -274,7 +276,10 @@ function copied(
   const entries = [...offered, ...inline];
   const names = sources.map((source) => documentOf(source)?.name ?? source);
   const { runtime, now } = daemon.host;
-  return { files: withCopied(runtime.library, build.image!, entries, names, args.at(-1) ?? '', now), assumedPaths };
+  const given = args.at(-1) ?? '';
+  // `WORKDIR` has made its folder, which the image's files do not show while it is empty.
+  const target = given === build.image!.workingDir && !runtime.earlier.includes('noTools') ? `${given}/` : given;
+  return { files: withCopied(runtime.library, build.image!, entries, names, target, now), assumedPaths };
 }
 
 /** Returns the files of the build context, or of what `--from` names. Throws `ParseError` if a source is missing. */

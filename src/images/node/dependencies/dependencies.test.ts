@@ -59,6 +59,22 @@ it("follows Node's rules of resolution", async () => {
   expect(await run('node b.mjs')).toBe('esm word top');
 });
 
+it.each([
+  ['a fallback', 'COPY package.json /srv/x\nRUN npm ci || npm install'],
+  ['a mounted package.json', 'RUN --mount=type=bind,source=package.json,target=package.json npm install'],
+  [
+    'another stage',
+    'COPY package.json .\nRUN npm install\nFROM node:26\nWORKDIR /srv/x\nCOPY --from=0 /srv/x/node_modules node_modules',
+  ],
+])('finds the packages of an installation with %s', async (_, steps) => {
+  const folder = folderInMemory({
+    'one/package.json': { name: 'one', version: '1.0.0' },
+    'one/index.js': 'console.log(1)',
+  });
+  const files = { Dockerfile: `FROM node:26\nWORKDIR /srv/x\n${steps}\nCOPY a.js /srv/x`, 'a.js': "require('one')" };
+  expect(await (await project({ dependencies: { one: '1' } }, files, folder)).run('node a.js')).toBe('1');
+});
+
 describe('a package that cannot be loaded', () => {
   const folder = folderInMemory({
     'old/package.json': { name: 'old', version: '1.0.0' },

@@ -2,25 +2,13 @@
  * Shows a program the packages that its container has installed from the project's `node_modules`.
  * Simplified: they stay in the scenario, and are in no image. So only Node.js sees their files, and cannot change them.
  */
-import type { ProgramContext } from '../../../engine/runtime/program.ts';
 import { cached } from '../../../lib/cached.ts';
 import { decodeUtf8 } from '../../../lib/decode-text.ts';
-import { parseJson } from '../../../lib/parse-json.ts';
 import type { Dependencies, Package } from '../../../protocol/dependencies.ts';
-import { fieldsOf } from '../../../protocol/fields-of.ts';
+import { choiceIn, type Place } from '../packages.ts';
 import { type Unpacked, unpack } from './archive.ts';
 import { NESTED, splitAtPlace } from './places.ts';
-import { type Choice, installedBy } from './trees.ts';
-
-/** Every simulated installation leaves this file. It holds the `Choice`, if there is one. */
-export const RECEIPT = 'node_modules/.package-lock.json';
-
-type Place = Pick<ProgramContext, 'files' | 'dependencies'>;
-
-export function choiceIn(receipt: string | null): Choice | null {
-  const { tree, names } = fieldsOf(parseJson(receipt ?? ''));
-  return typeof tree === 'number' && Array.isArray(names) ? { tree, names: names.map(String) } : null;
-}
+import { installedBy } from './trees.ts';
 
 const installations = new WeakMap<Dependencies, Map<string, ReadonlyMap<string, Package>>>();
 const archives = new WeakMap<Package, Unpacked>();
@@ -41,16 +29,11 @@ export class InstalledPackages {
   #in(folder: string): ReadonlyMap<string, Package> {
     const { dependencies } = this.#place;
     if (!dependencies) return new Map();
-    return cached(this.#byFolder, folder, () =>
-      cached(
-        cached(installations, dependencies, () => new Map()),
-        this.#receiptIn(folder),
-        (receipt) => {
-          const choice = choiceIn(receipt);
-          return choice ? installedBy(dependencies, choice) : new Map();
-        },
-      ),
-    );
+    return cached(this.#byFolder, folder, () => {
+      const choice = choiceIn(this.#place, folder);
+      const known = cached(installations, dependencies, () => new Map());
+      return choice ? cached(known, JSON.stringify(choice), () => installedBy(dependencies, choice)) : new Map();
+    });
   }
 
   /** Returns the package that the code in a folder finds, with its path. */
@@ -73,7 +56,7 @@ export class InstalledPackages {
   isTooLarge(name: string, folder: string): boolean {
     const trees = this.#place.dependencies?.trees;
     return foldersFrom(folder).some((above) =>
-      trees?.[choiceIn(this.#receiptIn(above))?.tree ?? -1]?.tooLarge.includes(name),
+      trees?.[choiceIn(this.#place, above)?.tree ?? -1]?.tooLarge.includes(name),
     );
   }
 
@@ -90,10 +73,6 @@ export class InstalledPackages {
     if (names) return { size: 0, names: [...names].sort() };
     if (bytes === undefined) return null;
     return bytes ? { size: bytes.length, text: () => decodeUtf8(bytes) } : { size: 0 };
-  }
-
-  #receiptIn(folder: string): string {
-    return this.#place.files.read(`${folder}/${RECEIPT}`) ?? '';
   }
 }
 
