@@ -103,3 +103,15 @@ test('on a phone, the promises take one row', async ({ swarm, page }) => {
   await expect.poll(async () => (await promises.boundingBox())?.height).toBeLessThan(2 * 44);
   for (const promise of await promises.getByRole('button').all()) await expect(promise).toBeInViewport({ ratio: 0.99 });
 });
+
+test('the clients leave a registry alone that Build and deploy has added', async ({ swarm, page }) => {
+  await swarm.show();
+  await printed(swarm, 'echo \'services: {app: {image: "127.0.0.1:5000/app"}}\' > stack.yml');
+  await button(page, 'Editor').click();
+  await button(page, 'Build and deploy').click();
+  await button(page, /^Run docker service create --name registry/).click();
+  await swarm.advanceUntil('the stack', ({ services }) => services.some(({ stack }) => stack));
+  await swarm.advance(2);
+  const { targets } = (await swarm.snapshot()).network!.loads[0]!;
+  expect(new Set(targets.map(({ port }) => port))).toEqual(new Set([80]));
+});
