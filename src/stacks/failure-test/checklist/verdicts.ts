@@ -84,9 +84,10 @@ export function verdictsOf(plans: readonly Plan[], ran: readonly Experiment[], b
 
 const writesOf = ({ attempts }: Baseline): Attempt[] => attempts.filter((one) => !isRead(one) && isAccepted(one));
 
+/** A loss that is only foreseen at the start has caused nothing yet. */
 const rootOf = ({ experiment, failure }: Case): Case => ({
   experiment,
-  failure: lossBehind(failure, experiment) ?? failure,
+  failure: (experiment.kind !== 'start' && lossBehind(failure, experiment)) || failure,
 });
 
 function breachOf(one: Case, promise: PromiseId, baseline: Baseline): Breach {

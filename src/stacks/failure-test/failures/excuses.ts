@@ -1,6 +1,7 @@
 /** Finds out whether the simulator, and not the user's program, may be why that program fails. */
 import { t } from '@lingui/core/macro';
 import { executionOf } from '../../../diagnosis/assessment/execution.ts';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { gapIn } from '../../../lib/gap-sentence.ts';
 import { replacesOwnCode } from '../../../protocol/execution.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
@@ -48,6 +49,22 @@ export function excuseFor(
   if (attempt?.status === null && !exit && mayBeSilent(baseline))
     return { excuse: t`${name} gives no complete HTTP answer.` };
   return {};
+}
+
+/** A shorter value may be in an error by chance. */
+const TELLING_LENGTH = 8;
+
+/** The import makes up the variables, files and secrets that a project lacks. */
+export function guessExcuse(
+  { problem, symptom, cause, restsOn }: Failure,
+  { start }: Baseline,
+): Pick<Failure, 'excuse'> {
+  const isQuoted = start.imported?.assumptions.some(
+    ({ value }) => value.length >= TELLING_LENGTH && cause.includes(value),
+  );
+  return restsOn.length > 0 && (problem === 'unconfirmed' || isQuoted)
+    ? { excuse: sentences(symptom, cause, t`That may be due to a value that the import has made up.`) }
+    : {};
 }
 
 /** Without a file server, the supplied registry stays on one node. The user's stack is not to blame for its absence. */

@@ -2,7 +2,7 @@
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Evidence } from '../evidence.ts';
 import { looseFiles, lostData, splitDatabases, twoWriters, unloggedWrites } from './data.ts';
-import { registryExcuse } from './excuses.ts';
+import { guessExcuse, registryExcuse } from './excuses.ts';
 import { oldClients } from './old-clients.ts';
 import { brokenRoute, failedAttempts } from './requests.ts';
 import { jointStops, outdatedMounts } from './store-settings.ts';
@@ -41,7 +41,12 @@ export function failuresOf(evidence: Evidence): Failure[] {
 function withExcuse(failure: Failure, { plan, baseline, snapshot, excuseFor }: Evidence): Failure {
   const subject = [...baseline.subjects.values()].find(({ service }) => service.name === failure.service);
   if (!subject || !baseline.isChecklist) return failure;
-  return { ...failure, ...(plan.isBaseline ? excuseFor(subject) : registryExcuse(subject, failure, snapshot)) };
+  return {
+    ...failure,
+    ...(plan.isBaseline
+      ? { ...guessExcuse(failure, baseline), ...excuseFor(subject) }
+      : registryExcuse(subject, failure, snapshot)),
+  };
 }
 
 function outages(evidence: Evidence): Failure[] {

@@ -8,6 +8,8 @@ export interface PageCall {
   url: string;
   /** It is a `GET` that is known in full, and has no header of its own. */
   isPlain: boolean;
+  /** It opens a connection that stays open, such as a WebSocket. */
+  isLasting?: true;
 }
 
 export interface Request {

@@ -7,7 +7,7 @@ const found = (...scripts: string[]): string[] =>
   callsIn(
     scripts.map((code) => parseScript(code)!),
     new URL('http://node1:8080/'),
-  ).map(({ method, url, isPlain }) => `${method} ${url}${isPlain ? '!' : ''}`);
+  ).map(({ method, url, isPlain, isLasting }) => `${isLasting ? 'HOLD' : method} ${url}${isPlain ? '!' : ''}`);
 
 test.each([
   ["fetch('/a')", ['GET /a!']],
@@ -46,7 +46,7 @@ test.each([
   ],
   [
     "new EventSource('/events'); new WebSocket(`ws://${location.host}/live`)",
-    ['GET /events', 'GET http://node1:8080/live'],
+    ['HOLD /events', 'HOLD ws://node1:8080/live'],
   ],
 ])('finds the calls of %s', (code, calls) => {
   expect(found(code)).toEqual(calls);

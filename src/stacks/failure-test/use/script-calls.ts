@@ -70,8 +70,8 @@ function callOf(callee: AnyNode, args: readonly AnyNode[], values: ScriptValues,
   if (name === 'navigator.sendBeacon' || name === '$.post') return call('POST', text(first), false);
   if (name === '$.get' || name === '$.getJSON')
     return call('GET', text(first), values.resolve(second, given)?.type.includes('Function') ?? !second);
-  if (name === 'EventSource' || name === 'WebSocket') return call('GET', text(first).replace(/^ws/, 'http'), false);
-  if (name === 'io') return call('GET', '/socket.io/', false);
+  if (name === 'EventSource' || name === 'WebSocket') return { ...call('GET', text(first), false), isLasting: true };
+  if (name === 'io') return { ...call('GET', '/socket.io/', false), isLasting: true };
   const uses = (pattern: RegExp): boolean => values.nodes.some((node) => pattern.test(dottedName(node)));
   if (member === 'open' && second && (VERB.test(text(first)) || isMadeBy('XMLHttpRequest', callee, values, given)))
     return call(text(first).toUpperCase(), text(second), !uses(/\.setRequestHeader$/));

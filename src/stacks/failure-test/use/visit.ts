@@ -63,7 +63,8 @@ export async function visit(trial: Trial, routes: readonly Route[], order: Visit
   for (const route of routes) await visitor.enter(route);
   for (const { isPlain, port, host, path } of order.requests) {
     const entry = routes.find((one) => one.port === port && works(one));
-    if (isPlain && entry) await visitor.get({ ...entry, path, ...(!visitor.isNode(host) && { host }) });
+    const name = host.replace(/:\d+$/, '');
+    if (isPlain && entry) await visitor.get({ ...entry, path, ...(!visitor.isNode(name) && { host: name }) });
   }
   return visitor.result;
 }
@@ -98,7 +99,7 @@ class Visitor {
   }
 
   isNode(host: string): boolean {
-    return isNodeName(host.replace(/:\d+$/, ''), this.#trial.world.snapshot());
+    return isNodeName(host, this.#trial.world.snapshot());
   }
 
   /** Returns true if the user's own code runs on the route, or with `orFiles`, a server of the user's files. */
@@ -136,7 +137,7 @@ class Visitor {
     if (!result.ok && this.#order.mayBeSilent) gaps.push({ why: t`${address} gives no complete HTTP answer.` });
     else if (!works(route)) add({ ...route, isSilent: !result.ok || isSlow });
     else if (route.status! < 400) {
-      answered.push(route);
+      if (answered.every((one) => keyOf(one) !== keyOf(route))) answered.push(route);
       const time = duration(Math.round(result.tookMs / 1000));
       if (isSlow && !routes.some(works)) gaps.push({ why: t`${address} answers only after ${time}.` });
       // The experiments' clients then notice if that service stays out of reach.
@@ -213,9 +214,10 @@ class Visitor {
     return programs;
   }
 
-  async #try({ method, url, isPlain }: PageCall, page: Route, base: URL, html: string): Promise<void> {
+  async #try({ method, url, isPlain, isLasting }: PageCall, page: Route, base: URL, html: string): Promise<void> {
     const { gaps } = this.result;
     if (isMeantToFail(url) || /^(data|blob):/.test(url)) return;
+    if (isLasting) return void gaps.push({ why: t`The page keeps a connection open, which cannot be tried here.` });
     const rest = /^(?:(?:https?:)?\/\/[^/]*(?=~~))?~~(.*)/s.exec(url)?.[1];
     if (rest !== undefined) return void gaps.push({ call: { method, path: UNKNOWN + rest.replace(/^:\d+/, '') } });
     const target = this.#routeTo(url, page, base);
