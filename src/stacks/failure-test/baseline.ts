@@ -19,7 +19,7 @@ import { isSuppliedRegistry } from '../clients/service-roles.ts';
 import { filesInContainers } from './container-files.ts';
 import { type Marker, writeMarkers, writtenMarkers } from './data-markers.ts';
 import { type Observation, STEP, watchPlan } from './plan-watch.ts';
-import { findRoutes, isBroken, type Route, works } from './routes.ts';
+import { findRoutes, isBroken, type Route, send, works } from './routes.ts';
 import type { StackPlaces } from './stack-places.ts';
 import type { StackSource } from './stack-source.ts';
 import { startPlan } from './start-plan.ts';
@@ -126,7 +126,11 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
   const copy = trial.freeze();
   const used = isChecklist && services.some(({ isOwnCode }) => isOwnCode) ? copy() : null;
   const attempts: Attempt[] = [];
-  if (used) for (const form of forms) attempts.push(await submitForm(used, form));
+  if (used) {
+    // A read may write a file too.
+    for (const route of probed.filter(works)) await send(used, route);
+    for (const form of forms) attempts.push(await submitForm(used, form));
+  }
   return {
     ...settings,
     copy,

@@ -105,7 +105,11 @@ test('the supplied registry breaks no promise, even if it stays on one node', as
   };
   const prepare = `${registryCommand(5000, { node: 'node1' })} && cd own &&
     docker build -q -t 127.0.0.1:5000/notes:v1 . && docker push -q 127.0.0.1:5000/notes:v1`;
-  const { verdicts } = await (await CheckedStack.open('3+2', files, prepare, DEPLOY_NOTES)).check();
+  const others = (availability: string): string =>
+    `for n in 2 3 4 5; do docker node update --availability ${availability} node$n; done`;
+  // The task starts beside the registry, so no other node has its image.
+  const deploy = `${others('pause')} && ${DEPLOY_NOTES} && sleep 10 && ${others('active')}`;
+  const { verdicts } = await (await CheckedStack.open('3+2', files, prepare, deploy)).check();
   expect(verdicts[1]).toMatchObject({ state: 'open', note: expect.stringContaining("registry's node") });
   expect(verdicts.flatMap(({ breach }) => breach?.service ?? [])).not.toContain('registry');
 });
