@@ -64,9 +64,9 @@ function Origin({ line, dockerfiles }: { line: ServiceLine; dockerfiles: readonl
     <LinkSelect
       name={t`Dockerfile of ${name}`}
       value={dockerfile}
-      options={[...paths.map((path) => [path, path] as const), ['', t`no Dockerfile`]]}
+      options={[...paths.map((path) => [path, path] as const), ['', dockerfile === '' ? t`Choose a Dockerfile` : t`Do not build it`]]}
       onChange={(path) => void chooseDockerfile(name, path)}
     />
   );
-  return <Trans>Built from {choice}.</Trans>;
+  return dockerfile === '' ? choice : <Trans>Built from {choice}.</Trans>;
 }
