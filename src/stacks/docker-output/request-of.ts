@@ -6,8 +6,10 @@ import type { Start } from '../../protocol/start.ts';
 export function requestOf({ imported, files = {}, provisions }: Start): ImportRequest {
   if (!imported) return {};
   const own = new Set(imported.ownFiles);
+  const unread = imported.assumptions.flatMap(({ kind, name }) => (kind === 'file' ? name : []));
   return {
     ...imported.request,
+    ...(unread.length > 0 && { unread }),
     files: Object.fromEntries(Object.entries(files).filter(([path]) => own.has(path))),
     stackFiles: imported.stackFiles,
     spareFiles: {},

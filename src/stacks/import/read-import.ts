@@ -155,7 +155,7 @@ async function tryProject(
       ...(request.buildsCode && {
         services: await serviceLines(runner, name, builds, failed),
         dockerfiles: completed?.dockerfiles ?? [],
-        changes: [...changes, ...(completed?.changes ?? [])],
+        changes: [...changes, ...(completed?.changes ?? []), ...stack.changes],
       }),
       notes,
       ...(needsName && { needsName }),

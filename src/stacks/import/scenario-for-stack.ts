@@ -22,6 +22,8 @@ export interface StackScenario {
   start: Start;
   command: string;
   notes: string[];
+  /** With `buildsCode`, the note on overrides is here and not among the `notes`. */
+  changes: string[];
   /** The files refer to a service with the stack's prefix, so the stack's name matters. */
   needsName: boolean;
   leftOut?: LeftOut;
@@ -89,8 +91,10 @@ export function scenarioForStack(
       ...(Object.keys(choices).length > 0 && { choices }),
     },
   };
+  const overridden = overrideFiles.map((file) => noteOnOverrides(file, overrides.assumptions));
+  const changes = request.buildsCode ? overridden : [];
   const notes = [
-    ...overrideFiles.map((file) => noteOnOverrides(file, overrides.assumptions)),
+    ...(request.buildsCode ? [] : overridden),
     ...(project.offset === undefined ? [] : notesOnAssumptions(imported.assumptions)),
     ...notesOnFiles(project, loaded, request),
   ];
@@ -98,7 +102,15 @@ export function scenarioForStack(
   const provisions = { ...hosts.start.provisions, sharedVolumes };
   const start = { ...hosts.start, ...(sharedVolumes.length > 0 && { provisions }), imported };
   const needsName = usesFullNames(loaded);
-  return { start, command: deployCommand(start), notes, needsName, builds, ...(used && { leftOut: used.leftOut }) };
+  return {
+    start,
+    command: deployCommand(start),
+    notes,
+    changes,
+    needsName,
+    builds,
+    ...(used && { leftOut: used.leftOut }),
+  };
 }
 
 /** Returns true if a variable or an argument has a word such as `shop_db`, where `db` is a service. */

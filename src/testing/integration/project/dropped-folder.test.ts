@@ -1,6 +1,7 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
 import type { ImportRequest } from '../../../protocol/import.ts';
+import { requestOf } from '../../../stacks/docker-output/request-of.ts';
 import { connect } from '../../saved-work/page-calls.ts';
 import { projectUser } from './project-user.ts';
 
@@ -60,6 +61,18 @@ test('each line says what then runs, the log repeats its reason, and a failed bu
   expect(await user.run('curl -s node2:5000')).toBe('mine');
   expect(await user.run('docker service logs shop_mailer')).toContain('because Java does not run here');
   expect((await user.plan()).need).toBeUndefined();
+});
+
+test('a repeated import keeps a choice against a build, and the placeholders of the others', async () => {
+  const files = {
+    'stack.yml': 'services:\n  a: { image: me/a }\n  b: { image: me/b }\n',
+    'a/Dockerfile': 'FROM nginx\nCOPY logo.png .\n',
+    'a/index.html': '',
+    'b/Dockerfile': 'FROM nginx\n',
+  };
+  const first = await review({ files, unread: ['a/logo.png'], dockerfiles: { b: '' } });
+  expect(first.buildCommands.join()).toMatch(/build -t me\/a a,docker push/);
+  expect((await review(requestOf(first.start))).buildCommands).toEqual(first.buildCommands);
 });
 
 test('a faulty stack file is passed over and named, and so is one without the code', async () => {

@@ -54,24 +54,26 @@ export function ImportForm(): JSX.Element {
         </button>
       )}
       <FormFooter failure={failure} hint={activity || (plan ? kept : '')}>
-        <Button variant="quiet" onClick={backToOpen}>{t`Back`}</Button>
-        <Button
-          ref={confirm}
-          type="submit"
-          variant="primary"
-          size="large"
-          {...(!isSwarm && { icon: Rocket })}
-          aria-busy={activity !== ''}
-          disabled={!plan}
-        >
-          {!isSwarm
-            ? plan?.buildCommands
-              ? t`Build and deploy`
-              : t`Deploy`
-            : plan.notes.length > 0
-              ? t`Import anyway`
-              : t`Import`}
-        </Button>
+        <div className="flex items-center gap-2">
+          <Button variant="quiet" onClick={backToOpen}>{t`Back`}</Button>
+          <Button
+            ref={confirm}
+            type="submit"
+            variant="primary"
+            size="large"
+            {...(!isSwarm && { icon: Rocket })}
+            aria-busy={activity !== ''}
+            disabled={!plan}
+          >
+            {!isSwarm
+              ? plan?.buildCommands
+                ? t`Build and deploy`
+                : t`Deploy`
+              : plan.notes.length > 0
+                ? t`Import anyway`
+                : t`Import`}
+          </Button>
+        </div>
       </FormFooter>
     </form>
   );

@@ -15,7 +15,7 @@ import { servedSession } from '../../state/server-connection.ts';
 import { noteLinkedStack } from '../../state/sharing-choice.ts';
 import type { Choices } from './assumption-list.tsx';
 import { fetchStack } from './fetch-stack.ts';
-import { openPlan, readPlan } from './open-plan.ts';
+import { notesOf, openPlan, readPlan } from './open-plan.ts';
 import {
   type Answer,
   askQuestion,
@@ -231,5 +231,5 @@ export const confirmImport = (plan: ImportPlan): Promise<void> =>
     const { choices, stackName } = get();
     const chosen = Object.keys(choices).length > 0 || stackName !== null ? await readPlan(buildRequest()) : plan;
     signal.throwIfAborted();
-    await openImport(chosen, plan.notes);
+    await openImport(chosen, notesOf(plan));
   });

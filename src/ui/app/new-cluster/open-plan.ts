@@ -55,12 +55,13 @@ export async function readPlanAgain(
   return readPlan({ ...request, spareFiles, choices: { ...request.choices, ...choices } });
 }
 
+/** Everything that a plan has to tell. */
+export const notesOf = ({ changes = [], notes }: ImportPlan): string[] => [...changes, ...notes];
+
 /** Loads the plan's cluster and deploys its stack. `seenNotes` is null if the user has reviewed nothing. */
-export async function openPlan(
-  { start, command, buildCommands, notes, leftOut, web }: ImportPlan,
-  seenNotes: readonly string[] | null,
-  host?: string,
-): Promise<void> {
+export async function openPlan(plan: ImportPlan, seenNotes: readonly string[] | null, host?: string): Promise<void> {
+  const { start, command, buildCommands, leftOut, web } = plan;
+  const notes = notesOf(plan);
   const isBuilt = buildCommands !== undefined;
   await loadScenario(start, { clients: web ? { web } : false });
   const hasWorkspace = isBuilt || (start.imported !== undefined && seenNotes !== null && !isPhoneNow());

@@ -15,31 +15,35 @@ const KINDS = {
   none: { label: t`Has not started`, colour: 'text-t2' },
 };
 
+const rankOf = ({ execution }: ServiceLine): number => Object.keys(KINDS).indexOf(execution?.kind ?? 'none');
+
 export function ServiceList(props: { lines: readonly ServiceLine[]; dockerfiles: readonly string[] }): JSX.Element {
   return (
     <ul aria-label={t`Services`} className="mt-4 border-t border-line">
-      {props.lines.map((line) => {
-        const { name, execution, buildError } = line;
-        const { label, colour } = KINDS[execution?.kind ?? 'none'];
-        return (
-          <li
-            key={name}
-            className="grid grid-cols-[minmax(0,1fr)_auto] items-center gap-x-3 gap-y-1 border-b border-line py-3 desktop:grid-cols-[150px_146px_minmax(0,1fr)]"
-          >
-            <span translate="no" className="flex items-center gap-2 text-prominent font-bold wrap-anywhere">
-              <span className="flex shrink-0">
-                <ServiceIcon {...line} />
+      {props.lines
+        .toSorted((a, b) => rankOf(a) - rankOf(b))
+        .map((line) => {
+          const { name, execution, buildError } = line;
+          const { label, colour } = KINDS[execution?.kind ?? 'none'];
+          return (
+            <li
+              key={name}
+              className="grid grid-cols-[minmax(0,1fr)_auto] items-center gap-x-3 gap-y-1 border-b border-line py-3 desktop:grid-cols-[150px_146px_minmax(0,1fr)]"
+            >
+              <span translate="no" className="flex items-center gap-2 text-prominent font-bold wrap-anywhere">
+                <span className="flex shrink-0">
+                  <ServiceIcon {...line} />
+                </span>
+                {name}
               </span>
-              {name}
-            </span>
-            <span className={`text-prominent font-bold ${colour}`}>{label}</span>
-            <span className="col-span-2 text-small text-t2 wrap-anywhere desktop:col-span-1">
-              {whyText(line)} <Origin line={line} dockerfiles={props.dockerfiles} />
-              {buildError && <span className="block text-danger">{t`The build fails: ${buildError}`}</span>}
-            </span>
-          </li>
-        );
-      })}
+              <span className={`text-prominent font-bold ${colour}`}>{label}</span>
+              <span className="col-span-2 text-small text-t2 wrap-anywhere desktop:col-span-1">
+                {whyText(line)} <Origin line={line} dockerfiles={props.dockerfiles} />
+                {buildError && <span className="block text-danger">{t`The build fails: ${buildError}`}</span>}
+              </span>
+            </li>
+          );
+        })}
     </ul>
   );
 }
@@ -64,7 +68,10 @@ function Origin({ line, dockerfiles }: { line: ServiceLine; dockerfiles: readonl
     <LinkSelect
       name={t`Dockerfile of ${name}`}
       value={dockerfile}
-      options={[...paths.map((path) => [path, path] as const), ['', dockerfile === '' ? t`Choose a Dockerfile` : t`Do not build it`]]}
+      options={[
+        ...paths.map((path) => [path, path] as const),
+        ['', dockerfile === '' ? t`Choose a Dockerfile` : t`Do not build it`],
+      ]}
       onChange={(path) => void chooseDockerfile(name, path)}
     />
   );
