@@ -20,7 +20,16 @@ const installed = (folder: string, name: string, more = {}) => ({
 });
 
 it('keeps a package without its types, maps, documentation, hidden files and the paths of its owner', async () => {
-  const names = ['index.d.ts', 'index.js.map', 'README.md', '.npmrc', 'LICENSE.md', 'lib/doc/a.js', 'logo.png'];
+  const names = [
+    'index.d.ts',
+    'index.js.map',
+    'README.md',
+    'test/a.js',
+    '.npmrc',
+    'LICENSE.md',
+    'lib/doc/a.js',
+    'logo.png',
+  ];
   const { dependencies, skipped } = await read({
     '.gitignore': 'node_modules',
     'package.json': '\ufeff{"dependencies": {"one": "^5"}}\r\n',

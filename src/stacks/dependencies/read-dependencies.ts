@@ -26,8 +26,9 @@ export interface PackageFile {
   open(): Promise<Blob>;
 }
 
-/** Types, maps, documentation, and hidden files such as `.npmrc`. A licence stays. */
-const LEFT_OUT = /(^|\/)\.|(?<!licen[cs]e[^/]*)\.(md|markdown)$|\.([cm]?ts|tsx|flow|map|tsbuildinfo)$/i;
+/** Types, maps, documentation, tests, and hidden files such as `.npmrc`. A licence stays. */
+const LEFT_OUT =
+  /^(docs|tests?|examples?|benchmarks?|coverage)\/|(^|\/)\.|(?<!licen[cs]e[^/]*)\.(md|markdown)$|\.([cm]?ts|tsx|flow|map|tsbuildinfo)$/i;
 const NOT_TEXT =
   /\.(node|wasm|exe|dll|so(\.\d+)*|dylib|a|o|bare|png|jpe?g|gif|ico|webp|pdf|woff2?|ttf|otf|eot|t?gz|br|zip)$/i;
 /** These load compiled code from elsewhere. */

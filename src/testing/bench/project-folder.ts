@@ -1,7 +1,8 @@
 /// <reference lib="dom" />
 /**
  * Opens a project with 20,000 files in `node_modules`, and times the page from the browser's event until it hands the files
- * to the worker. The program needs every package, and half of their files are code.
+ * to the worker. Half of each package's files are code. The program needs a fifth of the packages, the others being
+ * tools for development, or else all of them.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,6 +16,9 @@ const RUNS = 3;
 const PACKAGES = 500;
 /** With its `package.json`, a package has 40 files. */
 const FILES = { js: 19, 'd.ts': 10, 'js.map': 9, md: 1 };
+/** Each of the project's dependencies needs so many further packages. */
+const INDIRECT = 24;
+const DIRECT = PACKAGES / (1 + INDIRECT);
 const LINES = 40;
 
 const WAYS: Readonly<Record<string, (page: Page, folder: string) => Promise<void>>> = {
@@ -37,19 +41,22 @@ export const projectFolder: Section = {
     withBuiltPage(async (chrome, address) => {
       const folder = mkdtempSync(join(tmpdir(), 'project-'));
       try {
-        writeProject(folder);
+        writePackages(folder);
         const rows: Measurement[] = [];
-        for (const [what, open] of Object.entries(WAYS)) {
-          const values: number[] = [];
-          for (let run = 0; run < RUNS; run++) {
-            const page = await openPage(chrome, `${address}?paused`);
-            const timing = await page.evaluateHandle(timeReading, PACKAGES);
-            await open(page, folder);
-            values.push(await timing.evaluate(({ done }) => done));
-            await page.close();
+        for (const needed of [DIRECT / 5, DIRECT])
+          for (const [way, open] of Object.entries(WAYS)) {
+            writeManifest(folder, needed);
+            const what = `${way}, ${needed * (1 + INDIRECT)} of ${PACKAGES} packages needed`;
+            const values: number[] = [];
+            for (let run = 0; run < RUNS; run++) {
+              const page = await openPage(chrome, `${address}?paused`);
+              const timing = await page.evaluateHandle(timeReading, needed * (1 + INDIRECT));
+              await open(page, folder);
+              values.push(await timing.evaluate(({ done }) => done));
+              await page.close();
+            }
+            rows.push({ what, unit: 'ms', values, better: 'less', aim: targets.folderMilliseconds });
           }
-          rows.push({ what, unit: 'ms', values, better: 'less', aim: targets.folderMilliseconds });
-        }
         return rows;
       } finally {
         rmSync(folder, { recursive: true });
@@ -57,20 +64,25 @@ export const projectFolder: Section = {
     }),
 };
 
-function writeProject(folder: string): void {
+const NAMES = Array.from({ length: PACKAGES }, (_, number) => `part-${number}`);
+const ranges = (names: readonly string[]): object => Object.fromEntries(names.map((name) => [name, '^1']));
+
+function writeManifest(folder: string, needed: number): void {
+  const manifest = {
+    dependencies: ranges(NAMES.slice(0, needed)),
+    devDependencies: ranges(NAMES.slice(needed, DIRECT)),
+  };
+  writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest));
+}
+
+function writePackages(folder: string): void {
   const write = (path: string, text: string): void => {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
   };
-  const names = Array.from({ length: PACKAGES }, (_, number) => `part-${number}`);
-  write(
-    'package.json',
-    JSON.stringify({ dependencies: Object.fromEntries(names.slice(0, 20).map((name) => [name, '^1'])) }),
-  );
   write('server.js', "require('http').createServer((_, response) => response.end()).listen(3000);\n");
-  for (const [number, name] of names.entries()) {
-    const needed = names.slice(20 + 24 * number, 20 + 24 * (number + 1));
-    const dependencies = Object.fromEntries(needed.map((other) => [other, '^1']));
+  for (const [number, name] of NAMES.entries()) {
+    const dependencies = ranges(NAMES.slice(DIRECT + INDIRECT * number, DIRECT + INDIRECT * (number + 1)));
     write(`node_modules/${name}/package.json`, JSON.stringify({ name, version: '1.0.0', dependencies }));
     for (const [ending, count] of Object.entries(FILES))
       for (let file = 0; file < count; file++) {
