@@ -1,7 +1,7 @@
 /** The types for importing a stack or swarm: the user's input, and what is assumed for it. See `docs/your-stack.md`. */
-import type { Execution } from './execution.ts';
 
 import type { Dependencies } from './dependencies.ts';
+import type { Execution } from './execution.ts';
 
 export interface ImportRequest {
   /** Pasted text: a Compose file, docker's output, or both. */
