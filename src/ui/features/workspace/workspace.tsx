@@ -13,7 +13,7 @@ import { throttled } from '../../state/throttle.ts';
 import { onTerminalOutput } from '../../state/worker-client.ts';
 import { closeWorkspace, pathIn, refreshFiles, setBrowserInColumn, useWorkspace } from '../../state/workspace.ts';
 import { EditorPane } from './editor-pane.tsx';
-import { FileTabs } from './file-tabs.tsx';
+import { FILE_PANEL_ID, FileTabs } from './file-tabs.tsx';
 import { Footer } from './footer.tsx';
 import { markErrors } from './mark-errors.ts';
 
@@ -72,7 +72,9 @@ export function Workspace({ isTab, panel, actions, browser }: WorkspaceProps): J
         {!opened && <CloseButton size="small" aria-label={t`Close the editor`} onClick={close} />}
       </FileTabs>
       {browser}
-      {showsBrowser ? null : file !== null && (hasRead || isListed || opened) ? (
+      {showsBrowser ? (
+        <div id={FILE_PANEL_ID} hidden />
+      ) : file !== null && (hasRead || isListed || opened) ? (
         <EditorPane
           key={opened?.id ?? `${host}:${pathIn(folder, file)}`}
           file={file}
