@@ -4,7 +4,7 @@ import { baseName } from '../catalogue/image-tools.ts';
 import { jsonObject } from '../servers/http-server.ts';
 import type { NodeCommand } from './command-line.ts';
 import { RUNNING_TOOLS } from './dependencies/carried.ts';
-import { InstalledPackages } from './dependencies/installed.ts';
+import { InstalledPackages } from './installed-packages.ts';
 import { installedVersion, manifestIn, type Place, textsOf } from './packages.ts';
 
 /** The package of each command. */

@@ -2,13 +2,13 @@
  * Shows a program the packages that its container has installed from the project's `node_modules`.
  * Simplified: they stay in the scenario, and are in no image. So only Node.js sees their files, and cannot change them.
  */
-import { cached } from '../../../lib/cached.ts';
-import { decodeUtf8 } from '../../../lib/decode-text.ts';
-import type { Dependencies, Package } from '../../../protocol/dependencies.ts';
-import { choiceIn, type Place } from '../packages.ts';
-import { type Unpacked, unpack } from './archive.ts';
-import { NESTED, splitAtPlace } from './places.ts';
-import { installedBy } from './trees.ts';
+import { cached } from '../../lib/cached.ts';
+import { decodeUtf8 } from '../../lib/decode-text.ts';
+import type { Dependencies, Package } from '../../protocol/dependencies.ts';
+import { type Unpacked, unpack } from './dependencies/archive.ts';
+import { NESTED, splitAtPlace } from './dependencies/places.ts';
+import { installedBy } from './dependencies/trees.ts';
+import { choiceIn, type Place } from './packages.ts';
 
 const installations = new WeakMap<Dependencies, Map<string, ReadonlyMap<string, Package>>>();
 const archives = new WeakMap<Package, Unpacked>();

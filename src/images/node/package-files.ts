@@ -1,6 +1,6 @@
 /** Adds the files of a project's own packages to the guest's calls on files. */
-import type { FileCalls, FileResult } from '../bridge.ts';
-import type { Entry } from './installed.ts';
+import type { FileCalls, FileResult } from './bridge.ts';
+import type { Entry } from './installed-packages.ts';
 
 interface Packages {
   /** See `InstalledPackages`. */
