@@ -44,6 +44,7 @@ app.get('/api/items', () => query().then(() => [200, ''], () => [500, '']));`,
     cause: expect.stringContaining('localhost'),
     place: { file: 'notes/app.js', line: 3 },
   });
+  expect(await stack.remedies(await stack.check())).toEqual({ remedies: [], whyNone: '' });
 });
 
 test('a program that never answers breaks it', async () => {

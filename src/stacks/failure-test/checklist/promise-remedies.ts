@@ -25,10 +25,13 @@ import { hasFailed } from '../use/attempts.ts';
 
 /** `onRemedies` gets those that have passed so far. */
 export async function remediesFor(
-  { problem: id, service }: Breach,
+  { problem: id, service, experiment, place }: Breach,
   context: Context,
   onRemedies: (remedies: readonly Remedy[]) => void,
 ): Promise<Remedies> {
+  // No change to the stack file mends a line of code that makes requests fail from the start.
+  if (id === 'dead-route' && experiment === 'start:' && /\.[cm]?[jt]s$/.test(place?.file ?? ''))
+    return { remedies: [], whyNone: '' };
   const { baseline, ran } = context;
   const treatmentsOf = (name: string): Treatment[] => {
     const subject = [...baseline.subjects.values()].find((one) => one.service.name === name);

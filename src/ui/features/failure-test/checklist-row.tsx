@@ -8,6 +8,7 @@ import { keepChecking } from '../../actions/checklist.ts';
 import { leaveBreach, withChecklistError } from '../../actions/watch-breach.ts';
 import { Button } from '../../components/button.tsx';
 import { Tooltip } from '../../components/tooltip.tsx';
+import { WithCode } from '../../components/with-code.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { announce, choosePromise, shownVerdict, useChecklist, useEditedFile } from '../../state/checklist.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -99,7 +100,9 @@ function PromiseChip(props: {
   const { colours } = LOOKS[isOutdated && state === 'kept' ? 'waiting' : state];
   const caveat = standInCaveat([verdict]);
   return (
-    <Tooltip content={`${note} ${caveat}`.trim() || t`Running experiments on copies of the cluster…`}>
+    <Tooltip
+      content={<WithCode text={`${note} ${caveat}`.trim() || t`Running experiments on copies of the cluster…`} />}
+    >
       <button
         type="button"
         aria-current={isShown || undefined}
