@@ -16,18 +16,18 @@ import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import { Observer } from '../../sandbox/observer/observer.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { isSuppliedRegistry } from '../clients/service-roles.ts';
+import { type Attempt, submitForm } from './attempts.ts';
+import { mayBeSilent } from './code-lines.ts';
 import { filesInContainers } from './container-files.ts';
 import { type Marker, writeMarkers, writtenMarkers } from './data-markers.ts';
+import type { OwnRequest } from './own-requests.ts';
 import { type Observation, STEP, watchPlan } from './plan-watch.ts';
 import { findRoutes, isBroken, type Route, send, works } from './routes.ts';
 import type { StackPlaces } from './stack-places.ts';
 import type { StackSource } from './stack-source.ts';
 import { startPlan } from './start-plan.ts';
 import { readSubjects, registriesOf, type Subject } from './subjects.ts';
-import { type Attempt, submitForm } from './use/attempts.ts';
-import { mayBeSilent } from './use/code-lines.ts';
-import type { OwnRequest } from './use/own-requests.ts';
-import type { Visit } from './use/visit.ts';
+import type { Visit } from './visit.ts';
 
 export interface TestSettings {
   start: Start;
@@ -109,7 +109,7 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
     );
     if (!isChecklist) return { routes, answered: [], forms: [], gaps: [] };
     // Its parsers are large, and the lessons' trials do without them.
-    const { visit } = await retrying(() => import('./use/visit.ts'));
+    const { visit } = await retrying(() => import('./visit.ts'));
     return visit(copy, routes, { requests: settings.requests, mayBeSilent: mayBeSilent(settings) });
   };
   const { routes: probed, forms, ...visit } = await awaitRoutes(trial, explore);

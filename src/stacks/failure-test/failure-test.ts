@@ -10,6 +10,7 @@ import type { FailureReport } from '../../protocol/failure-test.ts';
 import { firstCopy, unlessCancelled } from '../../sandbox/copy/run-copies.ts';
 import { type Baseline, prepareBaseline } from './baseline.ts';
 import { plansFor } from './experiments/table.ts';
+import { ownRequestsOf } from './own-requests.ts';
 import { acceptancesOf, problemsOf, withVerdict } from './problems.ts';
 import { tryRemedies } from './remedies/try-remedies.ts';
 import { basisOf, coverageOf, verdictOf } from './report.ts';
@@ -18,7 +19,6 @@ import { StackPlaces } from './stack-places.ts';
 import { sourceOf } from './stack-source.ts';
 import { startPlan } from './start-plan.ts';
 import type { TestOrder } from './test-order.ts';
-import { ownRequestsOf } from './use/own-requests.ts';
 
 export interface TestResult {
   report: FailureReport;

@@ -65,7 +65,7 @@ const loadSheetCalls = () => requiredCode(() => import('./sheet-calls.ts'));
 const loadProjectCalls = () => requiredCode(() => import('./project-calls.ts'));
 const loadWorkspaceCalls = () => requiredCode(() => import('./workspace-calls.ts'));
 const loadTerminalHelp = () => requiredCode(() => import('./terminal-help-calls.ts'));
-const loadRoutes = () => requiredCode(() => import('../../stacks/clients/proxied-routes.ts'));
+const loadRoutes = () => requiredCode(() => import('../../stacks/proxies/proxied-routes.ts'));
 const loadPlaytests = () => requiredCode(() => import('./playtest-calls.ts'));
 const loadSharing = () => requiredCode(() => import('../sharing/share.ts'));
 const loadMasking = () => requiredCode(() => import('../sharing/exits.ts'));

@@ -7,13 +7,13 @@ import { standingsOf } from '../../../sandbox/observer/standing.ts';
 import type { Baseline } from '../baseline.ts';
 import { plansFor } from '../experiments/table.ts';
 import { beginTest } from '../failure-test.ts';
+import { type OwnRequest, ownRequestsOf, signatureOf } from '../own-requests.ts';
 import type { Plan } from '../plan.ts';
 import { idOf, type Outcome, runExperiments, type Script } from '../run-experiments.ts';
 import type { TestOrder } from '../test-order.ts';
-import { type OwnRequest, ownRequestsOf, signatureOf } from '../use/own-requests.ts';
-import { withOwnRequests } from '../use/repeat-requests.ts';
 import { firstStartBreach } from './first-start.ts';
 import { remediesFor } from './promise-remedies.ts';
+import { withOwnRequests } from './repeat-requests.ts';
 import { isDown, promiseOfKind, verdictsOf } from './verdicts.ts';
 
 export { unlessCancelled } from '../../../sandbox/copy/run-copies.ts';

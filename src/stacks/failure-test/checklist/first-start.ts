@@ -6,10 +6,10 @@ import type { Breach } from '../../../protocol/checklist.ts';
 import { SECOND } from '../../../sandbox/copy/trial.ts';
 import { managerOf } from '../../../sandbox/observer/standing.ts';
 import { type Baseline, prepareBaseline } from '../baseline.ts';
+import { shapeOf, UNKNOWN } from '../page/page-call.ts';
 import { runExperiments } from '../run-experiments.ts';
 import { startPlan } from '../start-plan.ts';
 import { registriesOf } from '../subjects.ts';
-import { shapeOf, UNKNOWN } from '../use/page-call.ts';
 import { verdictsOf } from './verdicts.ts';
 
 const STACK_LABEL = 'com.docker.stack.namespace';

@@ -2,10 +2,10 @@
 import { t } from '@lingui/core/macro';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { shortList } from '../../../diagnosis/words/wording.ts';
+import { hasFailed, isAccepted } from '../attempts.ts';
 import type { Baseline } from '../baseline.ts';
+import { callText, isInstanceOf, type Request, shapeOf, UNKNOWN } from '../page/page-call.ts';
 import { isBroken, routeText } from '../routes.ts';
-import { hasFailed, isAccepted } from '../use/attempts.ts';
-import { callText, isInstanceOf, type Request, shapeOf, UNKNOWN } from '../use/page-call.ts';
 
 const MOST_REASONS = 2;
 

@@ -4,6 +4,7 @@ import { duration } from '../../../diagnosis/words/wording.ts';
 import type { Breach, Remedies, Remedy } from '../../../protocol/checklist.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
+import { hasFailed } from '../attempts.ts';
 import { appendOnlyAdvice, savesRarely } from '../failures/data.ts';
 import { at, type Change, type Option, type Patient, stopFirst, together } from '../remedies/change.ts';
 import {
@@ -21,7 +22,6 @@ import { homesOf } from '../remedies/homes.ts';
 import { sharedRegistry, sharedStorage } from '../remedies/shared-storage.ts';
 import { type Context, findFix, type Treatment, whyChangesCannotBeTried } from '../remedies/try-remedies.ts';
 import { PIN, startsFirst } from '../subjects.ts';
-import { hasFailed } from '../use/attempts.ts';
 
 /** `onRemedies` gets those that have passed so far. */
 export async function remediesFor(

@@ -6,15 +6,15 @@ import { type Breach, PROMISES, type PromiseId, type PromiseVerdict } from '../.
 import { replacesOwnCode } from '../../../protocol/execution.ts';
 import type { Experiment, ExperimentKind, Failure } from '../../../protocol/failure-test.ts';
 import { isRead } from '../../../sandbox/simulation/world-driver.ts';
+import { type Attempt, isAccepted } from '../attempts.ts';
 import type { Baseline } from '../baseline.ts';
 import { harmsData, lossBehind } from '../failures/data.ts';
+import { callText, shapeOf } from '../page/page-call.ts';
 import type { Plan } from '../plan.ts';
 import { coverageOf } from '../report.ts';
 import { isReached, routeText } from '../routes.ts';
 import { idOf } from '../run-experiments.ts';
 import type { Subject } from '../subjects.ts';
-import { type Attempt, isAccepted } from '../use/attempts.ts';
-import { callText, shapeOf } from '../use/page-call.ts';
 import { checkExample } from './check-example.ts';
 import { whyAnswersIsOpen } from './open-answers.ts';
 

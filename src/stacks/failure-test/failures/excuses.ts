@@ -9,10 +9,10 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Trial } from '../../../sandbox/copy/trial.ts';
 import { standingsOf } from '../../../sandbox/observer/standing.ts';
 import { isSuppliedRegistry } from '../../clients/service-roles.ts';
+import type { Attempt } from '../attempts.ts';
 import type { Baseline } from '../baseline.ts';
+import { mayBeSilent } from '../code-lines.ts';
 import type { Subject } from '../subjects.ts';
-import type { Attempt } from '../use/attempts.ts';
-import { mayBeSilent } from '../use/code-lines.ts';
 import { lastExit } from './exits.ts';
 import { logsOf } from './own-errors.ts';
 

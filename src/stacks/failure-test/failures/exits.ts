@@ -9,9 +9,9 @@ import { mostRelevantLine } from '../../../lib/error-line.ts';
 import type { Failure, FilePlace } from '../../../protocol/failure-test.ts';
 import type { World } from '../../../sandbox/simulation/world.ts';
 import type { Baseline } from '../baseline.ts';
+import { lineInCode } from '../code-lines.ts';
 import type { Evidence, Exit } from '../evidence.ts';
 import type { Subject } from '../subjects.ts';
-import { lineInCode } from '../use/code-lines.ts';
 
 /** Returns the service's latest exit with an error since the last deployment. */
 export function lastExit(world: World, serviceId: string): Exit | undefined {

@@ -1,12 +1,12 @@
 /** Reads the requests that the user has sent to the stack, in the Browser or from a host's shell, from the recording. */
-import { headerOf } from '../../../lib/header-of.ts';
-import { type Destination, destinationOf, isPreflight } from '../../../protocol/browser-request.ts';
-import type { CallRequest } from '../../../protocol/network-call.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
-import type { RecordedInput } from '../../../sandbox/simulation/recording.ts';
-import { isRead } from '../../../sandbox/simulation/world-driver.ts';
-import type { TestOrder } from '../test-order.ts';
-import { isMeantToFail, shapeOf } from './page-call.ts';
+import { headerOf } from '../../lib/header-of.ts';
+import { type Destination, destinationOf, isPreflight } from '../../protocol/browser-request.ts';
+import type { CallRequest } from '../../protocol/network-call.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
+import { isRead } from '../../sandbox/simulation/world-driver.ts';
+import { isMeantToFail, shapeOf } from './page/page-call.ts';
+import type { TestOrder } from './test-order.ts';
 
 export interface OwnRequest extends CallRequest {
   input: RecordedInput;

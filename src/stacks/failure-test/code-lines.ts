@@ -1,8 +1,8 @@
 /** Finds lines in the user's code. */
-import type { FilePlace } from '../../../protocol/failure-test.ts';
-import type { TestSettings } from '../baseline.ts';
-import type { Subject } from '../subjects.ts';
-import { isInstanceOf, type Request, UNKNOWN } from './page-call.ts';
+import type { FilePlace } from '../../protocol/failure-test.ts';
+import type { TestSettings } from './baseline.ts';
+import { isInstanceOf, type Request, UNKNOWN } from './page/page-call.ts';
+import type { Subject } from './subjects.ts';
 
 type Project = Pick<TestSettings, 'source'>;
 

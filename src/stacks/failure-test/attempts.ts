@@ -1,9 +1,9 @@
 /** Sends the requests that the test's clients cannot send again and again: writes, and reads with a login. */
-import type { CallRequest } from '../../../protocol/network-call.ts';
-import type { Trial } from '../../../sandbox/copy/trial.ts';
-import { standingsOf } from '../../../sandbox/observer/standing.ts';
-import { PATIENT_MS, PLAIN_GET, type Route, reachedBy, send, sourceOfError, type Target } from '../routes.ts';
-import type { Request } from './page-call.ts';
+import type { CallRequest } from '../../protocol/network-call.ts';
+import type { Trial } from '../../sandbox/copy/trial.ts';
+import { standingsOf } from '../../sandbox/observer/standing.ts';
+import type { Request } from './page/page-call.ts';
+import { PATIENT_MS, PLAIN_GET, type Route, reachedBy, send, sourceOfError, type Target } from './routes.ts';
 
 export interface Attempt extends Request {
   /** A `form` was filled in with made-up values. A request of the user's is `earlier` if its own moment is of no use. */

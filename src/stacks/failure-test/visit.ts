@@ -1,12 +1,25 @@
 /** Visits the stack's pages on a copy: follows their links, reads their scripts, and tries the calls that are known in full. */
 import { t } from '@lingui/core/macro';
 import type { Program } from 'acorn';
-import { duration } from '../../../diagnosis/words/wording.ts';
-import { headerOf } from '../../../lib/header-of.ts';
-import type { AnsweredCall, CallResult } from '../../../protocol/network-call.ts';
-import type { Trial } from '../../../sandbox/copy/trial.ts';
-import { standingsOf } from '../../../sandbox/observer/standing.ts';
-import { isWebServer } from '../../clients/service-roles.ts';
+import { duration } from '../../diagnosis/words/wording.ts';
+import { headerOf } from '../../lib/header-of.ts';
+import type { AnsweredCall, CallResult } from '../../protocol/network-call.ts';
+import type { Trial } from '../../sandbox/copy/trial.ts';
+import { standingsOf } from '../../sandbox/observer/standing.ts';
+import { isWebServer } from '../clients/service-roles.ts';
+import type { FilledForm } from './attempts.ts';
+import { isNodeName, type OwnRequest } from './own-requests.ts';
+import {
+  callText,
+  isInstanceOf,
+  isMeantToFail,
+  type PageCall,
+  type Request,
+  shapeOf,
+  UNKNOWN,
+} from './page/page-call.ts';
+import { type Markup, readMarkup } from './page/page-markup.ts';
+import { callsIn, importsOf, parseScript } from './page/script-calls.ts';
 import {
   isBroken,
   isReached,
@@ -18,12 +31,7 @@ import {
   routeText,
   send,
   works,
-} from '../routes.ts';
-import type { FilledForm } from './attempts.ts';
-import { isNodeName, type OwnRequest } from './own-requests.ts';
-import { callText, isInstanceOf, isMeantToFail, type PageCall, type Request, shapeOf, UNKNOWN } from './page-call.ts';
-import { type Markup, readMarkup } from './page-markup.ts';
-import { callsIn, importsOf, parseScript } from './script-calls.ts';
+} from './routes.ts';
 
 /** Something that keeps the first promise open. With `call`, a request of the user's that succeeds closes it. */
 export interface Gap {

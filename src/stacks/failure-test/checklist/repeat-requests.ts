@@ -5,12 +5,12 @@ import { standingsOf } from '../../../sandbox/observer/standing.ts';
 import type { RecordedRun } from '../../../sandbox/simulation/recorded-run.ts';
 import type { RecordedInput, Replayer } from '../../../sandbox/simulation/recording.ts';
 import { isRead } from '../../../sandbox/simulation/world-driver.ts';
+import { type Attempt, attempt } from '../attempts.ts';
 import type { Baseline } from '../baseline.ts';
 import { filesInContainers } from '../container-files.ts';
+import type { OwnRequest } from '../own-requests.ts';
 import type { Route } from '../routes.ts';
 import type { TestOrder } from '../test-order.ts';
-import { type Attempt, attempt } from './attempts.ts';
-import type { OwnRequest } from './own-requests.ts';
 
 /** A cluster that is still disturbed after this time says nothing about the program. */
 const SETTLING = 60 * SECOND;

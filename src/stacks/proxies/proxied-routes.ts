@@ -7,8 +7,8 @@ import type { Start } from '../../protocol/start.ts';
 import type { ProxiedRoute, WebRoute } from '../../protocol/web-route.ts';
 import { SECOND, Trial, type TrialPlatform } from '../../sandbox/copy/trial.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
+import { canProxy, isDataStore, mayHaveProxy, webPortsOf } from '../clients/service-roles.ts';
 import { findRoutes } from '../failure-test/routes.ts';
-import { canProxy, isDataStore, mayHaveProxy, webPortsOf } from './service-roles.ts';
 
 /** The user waits for the probes, so there are fewer than in the failure test. */
 const MOST_ADDRESSES = 20;
