@@ -5,7 +5,7 @@
  *   <script src="https://example.org/swarmscope/reveal-swarmscope.js"></script>
  *   <script>Reveal.initialize({ plugins: [RevealSwarmscope] });</script>
  *
- * Swarmscope's docs/scripting.md describes the messages.
+ * Swarmscope's src/ui/README.md describes the messages.
  */
 window.RevealSwarmscope = () => ({
   id: 'swarmscope',

@@ -1,4 +1,4 @@
-/** Reads a lesson that is written in Markdown. `docs/writing-lessons.md` describes the format. */
+/** Reads a lesson that is written in Markdown. `course/format/README.md` describes the format. */
 import { t } from '@lingui/core/macro';
 import type { Tokens } from 'marked';
 import type * as v from 'valibot';
