@@ -74,6 +74,7 @@ export const imageLibrary: ImageLibrary = {
   },
   runStep: (...step) => loadedBuilder().runStep(...step),
   knowsFile: (image, path) => loadedBuilder().knowsFile(image, path),
+  explainStandIn: (context, argv) => loadedBuilder().explainStandIn(context, argv),
   buildNotes: (context) => loadedBuilder().buildNotes(context),
   get buildProgram() {
     return programNamed('script');

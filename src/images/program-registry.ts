@@ -3,14 +3,10 @@
  * Importing `further-programs.ts` adds them, which has to happen before a container with another image or command exists.
  */
 import type { ImageLibrary } from '../engine/runtime/image-library.ts';
-import type { Program, ProgramContext } from '../engine/runtime/program.ts';
-import type { StandInReason } from '../protocol/stand-in-reason.ts';
+import type { Program } from '../engine/runtime/program.ts';
 import { nginx } from './proxies/nginx/nginx.ts';
 
-interface Builder extends Pick<ImageLibrary, 'runStep' | 'knowsFile' | 'buildNotes'> {
-  /** Says why a stand-in plays a command, also as a clause for its log. */
-  explainStandIn(context: ProgramContext, argv: readonly string[]): { reason: StandInReason; clause: string };
-}
+type Builder = Pick<ImageLibrary, 'runStep' | 'knowsFile' | 'buildNotes' | 'explainStandIn'>;
 
 const programs = new Map<string, Program>([[nginx.name, nginx as Program]]);
 let shellHas: ((path: string) => boolean) | null = null;

@@ -14,7 +14,7 @@ import type { ExampleName, StartRequest } from '../../protocol/start.ts';
 import type { Service } from '../store/objects.ts';
 import type { Container, ContainerConfig, Image, ProcessState } from './container.ts';
 import type { FileNode } from './container-files.ts';
-import type { Program, ProgramContext, RecordCounts, ServerRecords } from './program.ts';
+import type { ExplainStandIn, Program, ProgramContext, RecordCounts, ServerRecords } from './program.ts';
 import type { ImageReference } from './registry.ts';
 import type { ServiceFacts, Wiring } from './wiring.ts';
 
@@ -92,6 +92,7 @@ export interface ImageLibrary {
   memoryNeed(config: ContainerConfig, image: Image, main?: ProcessState): number;
   /** Returns true if a stand-in plays the container's server. */
   runsStandIn(container: Container): boolean;
+  readonly explainStandIn: ExplainStandIn;
   /** Describes a container's program, unless that reports something else. */
   imitationOf(image: Image | null, program: Program): Imitation;
   /** Returns true if that stand-in takes its ports from the user's `EXPOSE`. */

@@ -13,7 +13,7 @@ import type { Container, Image, ProcessState } from './container.ts';
 import type { ContainerFiles, FileNode } from './container-files.ts';
 import type { Cpu } from './cpu.ts';
 import type { Processes } from './processes.ts';
-import type { Program, ProgramContext, SignalTarget } from './program.ts';
+import type { ExplainStandIn, Program, ProgramContext, SignalTarget } from './program.ts';
 import type { AppRequest, Sockets } from './sockets.ts';
 import type { Wiring, WiringSource } from './wiring.ts';
 
@@ -28,6 +28,7 @@ export const EXIT = 'exit';
 export interface ProcessesHost {
   readonly cpu: Cpu;
   programNamed(name: string): Program;
+  readonly explainStandIn: ExplainStandIn;
   imitationOf(image: Image | null, program: Program): Execution;
   find(container: string): Container | undefined;
   image(container: Container): Image | null;
@@ -188,6 +189,10 @@ export class ProcessContext implements ProgramContext {
   /** Only the main process, whose `token` is null, counts as the container's server. */
   standsIn(): void {
     if (this.process.token === null) this.runner.host.inference?.serves(this.container, null);
+  }
+
+  get explainStandIn(): ExplainStandIn {
+    return this.runner.host.explainStandIn;
   }
 
   executes(execution: Execution): void {

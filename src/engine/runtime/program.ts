@@ -12,6 +12,7 @@ import type { Execution } from '../../protocol/execution.ts';
 import type { HostNetworkInfo, InterfaceInfo } from '../../protocol/network-call.ts';
 import type { ProxyRoute, Upstream } from '../../protocol/proxy-route.ts';
 import type { HeldData } from '../../protocol/snapshot.ts';
+import type { StandInReason } from '../../protocol/stand-in-reason.ts';
 import type { Random } from '../kernel/random.ts';
 import type { StoreReader } from '../store/store.ts';
 import type { Container, ContainerConfig, Image } from './container.ts';
@@ -85,6 +86,8 @@ export interface ProgramContext {
   readonly wiring?: Wiring;
   /** Reports how the container's software is played. Only the main process counts, and its last report. */
   executes?(execution: Execution): void;
+  /** Present in every container. */
+  readonly explainStandIn?: ExplainStandIn;
   /** Reports that a stand-in plays the container's server, which its spec does not tell if a script starts it. */
   standsIn?(): void;
   /** Reports that the user's own code or page runs where the spec suggests a stand-in. */
@@ -229,6 +232,12 @@ export function chosenProgram(
 ): Program {
   return program.yieldsTo?.map(named).find((other) => other.accepts?.(context, argv)) ?? program;
 }
+
+/** Says why a stand-in plays a command, also as a clause for its log. */
+export type ExplainStandIn = (
+  context: ProgramContext,
+  argv: readonly string[],
+) => { reason: StandInReason; clause: string };
 
 export const CTRL_C = '\x03';
 

@@ -153,6 +153,7 @@ export class Runtime {
     this.processes = new Processes(kernel, machine, host.network, {
       cpu: this.cpu,
       programNamed: host.library.programNamed,
+      explainStandIn: host.library.explainStandIn,
       imitationOf: host.library.imitationOf,
       find: (id) => state.containers.get(id),
       image: (container) => this.images.ofContainer(container) ?? null,

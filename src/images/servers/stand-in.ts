@@ -13,7 +13,6 @@ import { gapSentence } from '../../lib/gap-sentence.ts';
 import { selfSigned } from '../../lib/tls/pem.ts';
 import { isUsersOwn } from '../catalogue/example-images.ts';
 import { metadataOfImage, originOf } from '../catalogue/metadata.ts';
-import { loadedBuilder } from '../program-registry.ts';
 import { sqlWire } from '../sql/wire.on-demand.ts';
 import { addressesInArguments, listenAt } from './bind-address.ts';
 import { MYSQL } from './database-images.ts';
@@ -58,7 +57,7 @@ export const standIn: Program<StandInState> = {
   accepts: ({ image, earlier }) =>
     !earlier.includes('standInCode') && !(image && isUsersOwn(originOf(image).repository)),
   start(context, argv) {
-    const { reason, clause } = loadedBuilder().explainStandIn(context, argv);
+    const { reason, clause } = context.explainStandIn!(context, argv);
     context.executes?.({ kind: 'stand-in', reason });
     context.log('stdout', `swarmscope: this is a stand-in for ${imageName(context)}, because ${clause}. ${HINT}`);
     const definedPorts = behaviourOf(context.config.labels).ports;
