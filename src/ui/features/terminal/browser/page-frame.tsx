@@ -50,7 +50,7 @@ export default function PageFrame({ page, html, runsScripts, onUnavailable }: Pa
     <iframe
       title={t`Browser`}
       src="./page-frame.html"
-      className="min-h-0 w-full flex-1 bg-white"
+      className="min-h-0 w-full flex-1 bg-[#fff]"
       onLoad={({ currentTarget: { contentDocument } }) => {
         // Some hosts answer with another page, whose policy would not hold the sandbox.
         if (contentDocument?.documentElement.hasAttribute('data-page-frame')) setOuter(contentDocument);
