@@ -3,7 +3,8 @@ import { lookUpError, newId } from '../connection.ts';
 import { systemError, wrongType } from '../core/errors.ts';
 import { call, handlers } from '../core/host.ts';
 import { Handle } from '../core/loop.ts';
-import { gap } from '../gaps.ts';
+import { fillGaps, gap } from '../gaps.ts';
+import { ERROR_CODES, OTHER_METHODS } from './dns-names.ts';
 
 interface Found {
   addresses: readonly string[];
@@ -39,11 +40,24 @@ async function resolve4(hostname: string): Promise<string[]> {
   throw systemError(code, 'queryA', `queryA ${code} ${hostname}`, { hostname, errno: undefined });
 }
 
+const resolve = (name: string, type = 'A'): Promise<string[]> =>
+  type === 'A' ? resolve4(name) : gap(`DNS records of type ${type}`);
+
+/** Simplified: it asks the container's name server, and ignores `timeout` and `tries`. */
+class Resolver {
+  resolve = resolve;
+  resolve4 = resolve4;
+  constructor() {
+    fillGaps(this, 'dns.Resolver.', OTHER_METHODS);
+  }
+}
+
 export default {
   lookup,
   resolve4,
-  resolve: (name: string, type = 'A'): Promise<string[]> =>
-    type === 'A' ? resolve4(name) : gap(`DNS records of type ${type}`),
+  resolve,
+  Resolver,
+  ...ERROR_CODES,
   /** All addresses are IPv4, so there is nothing to order. */
   setDefaultResultOrder(): void {},
 };
