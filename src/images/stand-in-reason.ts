@@ -67,6 +67,10 @@ export function reasonClause(reason: StandInReason): string {
     case 'command':
       return `"${reason.command}" is not simulated. Start your program with "node FILE" or "npm start"`;
     case 'missing-file':
+      if (reason.mount)
+        return `it lacks ${reason.file}: the folder that is mounted at ${reason.mount} does not have it, and hides the image's files`;
+      if (reason.skippedBuild)
+        return `it lacks ${reason.file}, and the build step "${reason.skippedBuild}" is not simulated`;
       return `it lacks ${reason.file}, which a step that is not simulated may have made`;
     case 'software':
       return `${reason.name} is not simulated`;

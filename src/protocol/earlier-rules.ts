@@ -75,7 +75,7 @@ const ENDED_IN = {
   lenientConnections: 18,
   /**
    * A stand-in played a program that needed `tsc`, `ts-node`, `tsx`, `npx`, or an option of `nodemon`. A `RUN` step had no
-   * mounted files, and `COPY` could replace an empty `WORKDIR` by a file.
+   * mounted files, and `COPY` could replace an empty `WORKDIR` by a file, and found no source such as `src/.`.
    */
   noTools: 19,
 } as const;

@@ -2,8 +2,8 @@
 import type { StandInReason } from './stand-in-reason.ts';
 
 export type Execution =
-  /** The user's own program really runs. */
-  | { readonly kind: 'code' }
+  /** The user's own program really runs. It lacks the output of `skippedBuild`, such as a front end's bundle. */
+  | { readonly kind: 'code'; readonly skippedBuild?: string }
   | Imitation
   /** A generic server takes the place of the software. */
   | { readonly kind: 'stand-in'; readonly reason: StandInReason };

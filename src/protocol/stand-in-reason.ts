@@ -7,7 +7,14 @@ export type StandInReason =
   /** It starts with more than `node FILE`, such as `pm2-runtime app.js`. */
   | { readonly is: 'command'; readonly command: string }
   /** Its file is missing, but may come from a build step that was left out, or from a host's folder. */
-  | { readonly is: 'missing-file'; readonly file: string }
+  | {
+      readonly is: 'missing-file';
+      readonly file: string;
+      /** The target of the bind mount that would have to hold it. */
+      readonly mount?: string;
+      /** The build tool that has not run, such as `nest build`. */
+      readonly skippedBuild?: string;
+    }
   /** It is a well-known server without a model, such as MongoDB. */
   | { readonly is: 'software'; readonly name: string }
   /** Its image is unknown, and was not built here. */

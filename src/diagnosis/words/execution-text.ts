@@ -24,7 +24,10 @@ export function standInReasonText(reason: StandInReason): string {
       return t`“${command}” does not run here.`;
     }
     case 'missing-file': {
-      const { file } = reason;
+      const { file, mount, skippedBuild } = reason;
+      if (mount)
+        return t`It lacks ${file}. The folder that is mounted at ${mount} does not have it, and hides the image’s files.`;
+      if (skippedBuild) return t`The build step “${skippedBuild}” does not run here, so it lacks ${file}.`;
       return t`It lacks ${file}, which may come from a build step that does not run here.`;
     }
     case 'software': {
@@ -43,6 +46,10 @@ export function imitationText({ of, base, lacks }: Imitation): string {
   const text = of === 'shell' ? t`A simulated shell of ${base} runs its command.` : t`A model of ${base}.`;
   return lacks ? `${text} ${lackingText(lacks)}` : text;
 }
+
+/** For code that runs without the output of a build step. */
+export const skippedBuildText = (skippedBuild: string): string =>
+  t`The build step “${skippedBuild}” does not run here, so the files that it makes are missing.`;
 
 /** For an imitation whose image lacks the output of a build step. */
 export function lackingText(lacks: readonly string[]): string {

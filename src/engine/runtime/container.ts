@@ -326,6 +326,8 @@ export interface ImageStep {
   readonly hasRunCode?: true;
   /** The sources of a `COPY --from` that only a step which is not simulated can have made. */
   readonly assumedPaths?: readonly string[];
+  /** The build tool that this `RUN` has left out, or the stage from which this `COPY` takes. */
+  readonly skippedBuild?: string;
 }
 
 export interface Volume {

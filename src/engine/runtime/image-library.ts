@@ -46,6 +46,8 @@ export interface StepOutcome {
   /** True if it has left no other files and programs than a real step would. */
   readonly isExact: boolean;
   readonly hasRunCode?: boolean;
+  /** An assumed command that would have compiled or bundled the project. */
+  readonly skippedBuild?: string | undefined;
 }
 
 export interface ImageLibrary {

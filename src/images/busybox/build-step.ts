@@ -13,6 +13,7 @@ import { aptFailure } from '../catalogue/apt-failures.ts';
 import { BuildKnowledge } from '../catalogue/build-knowledge.ts';
 import { refusalOf } from '../catalogue/find-program.ts';
 import { baseName } from '../catalogue/image-tools.ts';
+import { buildToolOf } from '../node/build-tools.ts';
 import { mayExist } from '../node/missing-files.ts';
 import { exitCodeOf, npmFailure } from '../node/npm-failures.ts';
 import { installationOf, installPackages } from '../node/packages.ts';
@@ -90,6 +91,7 @@ class BuildStep {
   /** True once a guess may have steered the script. */
   private isUnsure = false;
   private hasRunCode = false;
+  private skippedBuild: string | undefined;
   private readonly hasMounts: boolean;
 
   constructor(outer: ProgramContext, argv: readonly string[], knowledge: BuildKnowledge, hasMounts: boolean) {
@@ -107,11 +109,18 @@ class BuildStep {
       this.assumed.add('a command that does not end');
       this.knowledge.forget([]);
     }
-    const { output, isUnsure } = this;
+    const { output, isUnsure, skippedBuild } = this;
     for (const note of this.notes) output.push({ stream: 'stdout', text: `swarmscope: ${note}\n` });
     const status = isUnsure ? 0 : (this.status ?? 0);
     const hasRunCode = this.hasRunCode && this.assumed.size === 0;
-    return { status, output, assumed: [...this.assumed], isExact: !this.knowledge.hasForgotten, hasRunCode };
+    return {
+      status,
+      output,
+      assumed: [...this.assumed],
+      isExact: !this.knowledge.hasForgotten,
+      hasRunCode,
+      skippedBuild,
+    };
   }
 
   /** Runs one instruction. Returns false if the script has ended, or waits for something that never comes. */
@@ -226,6 +235,7 @@ class BuildStep {
     const isCertain = this.assumed.size === 0 && !this.hasMounts && !mayExist(place, '/');
     const isLimited = state.frames.some(({ deadline }) => deadline !== undefined);
     if (!run || (run.code !== 0 && !isCertain) || (run.code === null && isLimited)) {
+      this.skippedBuild ??= buildToolOf(place, words);
       if (RUNS_TESTS.test(words.join(' ')))
         this.notes.add('these tests have not run as they would on Docker, so a real build may fail here.');
       return;

@@ -2,10 +2,12 @@
  * Runs the user's own JavaScript: `node`, and the scripts of npm that start it. The program gets one event at a time,
  * and those that come while it computes wait for it.
  */
+
 import { behaviourOf } from '../../docker/behaviour/labels.ts';
 import { milliseconds } from '../../engine/kernel/time.ts';
 import { CTRL_C, type Program, type ProgramContext } from '../../engine/runtime/program.ts';
 import { fatalSignalNumber } from '../../engine/runtime/signals.ts';
+import { skippedBuildOf } from '../../engine/runtime/skipped-build.ts';
 import { type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
 import { bytesOf } from '../../lib/bytes.ts';
 import { receivedText } from '../servers/raw-http.ts';
@@ -37,7 +39,8 @@ export const node: Program<NodeState> = {
     !behaviourOf(context.config.labels).stand_in &&
     whyStandIn(context, argv) === null,
   start(context, argv) {
-    context.executes?.({ kind: 'code' });
+    const skippedBuild = skippedBuildOf(context.image);
+    context.executes?.({ kind: 'code', ...(skippedBuild && { skippedBuild }) });
     context.servesOwnPage?.();
     context.schedule(STARTUP, NEXT_STEP);
     return { ...(planOf(context, argv) as Plan), run: null, input: context.stdin ? [] : [null] };

@@ -143,20 +143,40 @@ function receivedIn(files: ContainerFiles, folder: string): Choice | null {
   return typeof tree === 'number' && Array.isArray(names) ? { tree, names: names.map(String) } : null;
 }
 
+/** Returns the target of the bind mount that holds a path. */
+export const bindMountOver = ({ config }: Place, path: string): string | undefined =>
+  config.mounts.findLast(({ type, target }) => type === 'bind' && `${path}/`.startsWith(`${target}/`))?.target;
+
+/**
+ * Returns the packages that a mounted folder of the project brings along, including those for development. Simplified: its
+ * `node_modules` is on no host, so it counts as installed if `dependencies` has packages that fit its `package.json`.
+ */
+function mountedIn(place: Place, folder: string): Ranges | null {
+  const { files, dependencies } = place;
+  if (!dependencies || !bindMountOver(place, folder) || files.stat(`${folder}/node_modules`)) return null;
+  const { devDependencies, optionalDependencies } = manifestIn(files, folder) ?? {};
+  const listed = { ...textsOf(devDependencies), ...textsOf(optionalDependencies), ...listedIn(files, folder) };
+  return treeFor(dependencies, listed) && listed;
+}
+
 /** Returns which of the project's own packages are installed in a folder. */
-export function choiceIn({ image, files, dependencies }: Place, folder: string): Choice | null {
+export function choiceIn(place: Place, folder: string): Choice | null {
+  const { image, files, dependencies } = place;
   if (!dependencies) return null;
+  const mounted = mountedIn(place, folder);
+  if (mounted) return treeFor(dependencies, mounted);
   return receivedIn(files, folder) ?? (isInstallAssumed(image) ? treeFor(dependencies, listedIn(files, folder)) : null);
 }
 
 /** Returns the version of the package that the code in a folder would find, or null. */
-export function installedVersion({ image, files }: Place, name: string, folder: string): string | null {
+export function installedVersion(place: Place, name: string, folder: string): string | null {
+  const { image, files } = place;
   if (!NAME.test(name)) return null;
   const isAssumed = isInstallAssumed(image);
   for (let above = files.resolve(folder); ; above = parentOf(above)) {
     const version =
       textsOf(manifestIn(files, `${above}/node_modules/${name}`)).version ??
-      (isAssumed ? ownValue(listedIn(files, above), name) : undefined);
+      ownValue(mountedIn(place, above) ?? (isAssumed ? listedIn(files, above) : {}), name);
     if (version !== undefined || above === '/') return version ?? null;
   }
 }

@@ -12,7 +12,7 @@ import { BCRYPT, MONGODB, PACKAGES } from './dependencies/carried.ts';
 import { packageOf } from './dependencies/places.ts';
 import { filesMeantBy, importsOf } from './imports.ts';
 import { InstalledPackages } from './installed-packages.ts';
-import { mayExist } from './missing-files.ts';
+import { mayExist, missingFile } from './missing-files.ts';
 import { installationOf, installedVersion, manifestIn, type Place, textsOf } from './packages.ts';
 import { lacksProgram, mayHavePackagePrograms, mountsProject, unknownNpmCommand } from './start-errors.ts';
 import { hasSyntaxError } from './syntax-check.ts';
@@ -151,7 +151,7 @@ function scriptSteps(
   if (manifest === null) return [failure('code EJSONPARSE', `JSON.parse ${file} is not valid JSON`)];
   if (!manifest) {
     const reason = `enoent Could not read package.json: Error: ENOENT: no such file or directory, open '${file}'`;
-    return mayExist(place, file) ? { is: 'missing-file', file } : [{ ...failure('code ENOENT', reason), code: 254 }];
+    return mayExist(place, file) ? missingFile(place, file) : [{ ...failure('code ENOENT', reason), code: 254 }];
   }
   const scripts = { ...(place.files.stat('server.js') && { start: 'node server.js' }), ...textsOf(manifest.scripts) };
   if (!Object.hasOwn(scripts, name)) return [failure(`Missing script: "${name}"`)];
@@ -215,7 +215,7 @@ function obstacleTo(place: Place, { main, options, modules }: NodeCommand): Stan
       : [];
     const candidates = [...filesMeantBy(path, textsOf(manifestIn(files, path)).main), ...compiled];
     const file = candidates.find((candidate) => files.read(candidate) !== null);
-    if (!file && mayExist(place, path)) return missing ?? { is: 'missing-file', file: path };
+    if (!file && mayExist(place, path)) return missing ?? missingFile(place, path);
     if (!file || seen.has(files.resolve(file))) continue;
     if (/\.tsx$/.test(file)) return missing ?? { is: 'language' };
     seen.add(files.resolve(file));

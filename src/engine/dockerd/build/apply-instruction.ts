@@ -20,6 +20,7 @@ export interface Applied {
   readonly isExact: boolean;
   readonly hasRunCode: boolean;
   readonly assumedPaths: readonly string[];
+  readonly skippedBuild: string | undefined;
   /** Distinguishes the results of the same `RUN`: the daemon's id, or a random one with `--no-cache`. */
   readonly salt: string;
   readonly now: Micros;
@@ -30,7 +31,7 @@ export const isCopy = ({ name }: Instruction): boolean => name === 'COPY' || nam
 /** Returns the image after an instruction. Its ID is a hash of its inputs, so an unchanged step hits the cache. */
 export function imageAfter(
   stage: StageState,
-  { instruction, args, files, isExact, hasRunCode, assumedPaths, salt, now }: Applied,
+  { instruction, args, files, isExact, hasRunCode, assumedPaths, skippedBuild, salt, now }: Applied,
 ): Image {
   const image = stage.image!;
   // The same instruction may give a different result with other build arguments.
@@ -50,6 +51,7 @@ export function imageAfter(
     ...(isExact && { isExact }),
     ...(hasRunCode && { hasRunCode }),
     ...(assumedPaths.length > 0 && { assumedPaths }),
+    ...(skippedBuild && { skippedBuild }),
   };
   const history = [step, ...(image.history ?? [])];
   return { ...image, ...effectOf(stage, instruction, args), ...(files && { files }), id, createdAt: now, history };

@@ -33,6 +33,7 @@ export interface RunResult {
   readonly files: Image['files'];
   readonly isExact: boolean;
   readonly hasRunCode?: boolean;
+  readonly skippedBuild?: string | undefined;
   /** The step's output, with a note on any assumption. */
   readonly output: string;
   /** The error that ends the build. */
@@ -57,7 +58,7 @@ export function runStep(step: RunStep, buildContext: readonly ArchiveEntry[]): R
     ? {}
     : boundFiles(flags, buildContext, (path) => context.files.resolve(path));
   Object.assign(tree, bound);
-  const { status, refusal, output, assumed, isExact, hasRunCode } = library.runStep(
+  const { status, refusal, output, assumed, isExact, hasRunCode, skippedBuild } = library.runStep(
     context,
     argv,
     flags.includes('--mount'),
@@ -71,6 +72,7 @@ export function runStep(step: RunStep, buildContext: readonly ArchiveEntry[]): R
     files: assumed.length === 0 || isExact ? tree : withoutUnknown(image, tree),
     isExact,
     hasRunCode,
+    skippedBuild,
     output: printed + ending + (assumed.length > 0 ? note : ''),
     ...(status !== 0 && { error: refusal === undefined ? failure : runcFailed(refusal) }),
   };

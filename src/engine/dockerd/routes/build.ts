@@ -19,6 +19,7 @@ import { parsePlatform } from '../../runtime/platforms.ts';
 import { hash64, parseReference } from '../../runtime/registry.ts';
 import { deniedPullText } from '../../runtime/registry-access.ts';
 import { validateStopSignal } from '../../runtime/signals.ts';
+import { skippedBuildOf } from '../../runtime/skipped-build.ts';
 import { imageAfter, isCopy, type StageState } from '../build/apply-instruction.ts';
 import { absentFrom, absentFromContext, entriesOf, withCopied } from '../build/copied-files.ts';
 import { type Instruction, parseDockerfile } from '../build/dockerfile.ts';
@@ -166,6 +167,7 @@ function perform(daemon: Daemon, call: Call, build: Build, instruction: Instruct
     isExact: run?.isExact === true,
     hasRunCode: run?.hasRunCode === true,
     assumedPaths: copy?.assumedPaths ?? [],
+    skippedBuild: (copy ?? run)?.skippedBuild,
     salt,
     now: daemon.host.now,
   });
@@ -266,20 +268,24 @@ function copied(
   build: Build,
   instruction: Instruction,
   args: string[],
-): { files: Image['files']; assumedPaths: readonly string[] } {
+): { files: Image['files']; assumedPaths: readonly string[]; skippedBuild: string | undefined } {
   const { documents } = instruction;
   const inline = documents.map((one) => ({ path: one.name, text: textOf(build, one), mode: 0o644 }));
   const documentOf = (source: string) => documents.find(({ word }) => word === source);
-  const sources = args.slice(0, -1);
+  const { runtime, now } = daemon.host;
+  const isLiteral = runtime.earlier.includes('noTools');
+  // `a/.` and `a//b` mean `a/` and `a/b`.
+  const sources = args
+    .slice(0, -1)
+    .map((source) => (isLiteral ? source : source.replace(/(?<!:)\/(\.?(\/|$))+/g, '/')));
   const paths = sources.filter((source) => !documentOf(source));
-  const { offered, assumedPaths = [] } = offeredFiles(daemon, call, build, instruction, paths);
+  const { offered, assumedPaths = [], skippedBuild } = offeredFiles(daemon, call, build, instruction, paths);
   const entries = [...offered, ...inline];
   const names = sources.map((source) => documentOf(source)?.name ?? source);
-  const { runtime, now } = daemon.host;
   const given = args.at(-1) ?? '';
   // `WORKDIR` has made its folder, which the image's files do not show while it is empty.
-  const target = given === build.image!.workingDir && !runtime.earlier.includes('noTools') ? `${given}/` : given;
-  return { files: withCopied(runtime.library, build.image!, entries, names, target, now), assumedPaths };
+  const target = given === build.image!.workingDir && !isLiteral ? `${given}/` : given;
+  return { files: withCopied(runtime.library, build.image!, entries, names, target, now), assumedPaths, skippedBuild };
 }
 
 /** Returns the files of the build context, or of what `--from` names. Throws `ParseError` if a source is missing. */
@@ -289,7 +295,7 @@ function offeredFiles(
   build: Build,
   instruction: Instruction,
   sources: readonly string[],
-): { offered: readonly ArchiveEntry[]; assumedPaths?: readonly string[] } {
+): { offered: readonly ArchiveEntry[]; assumedPaths?: readonly string[]; skippedBuild?: string | undefined } {
   const { library } = daemon.host.runtime;
   const name = sourceOf(instruction);
   if (name === undefined) {
@@ -306,7 +312,9 @@ function offeredFiles(
   if (missing !== undefined) throw new ParseError(`COPY failed: stat ${missing.slice(1)}: file does not exist`);
   if (unknown.length > 0)
     writeOutput(daemon, call, `swarmscope: not simulated, and assumed to exist: ${unknown.join(', ')}.\n`);
-  return { offered: entriesOf(library, image, true), assumedPaths: unknown };
+  const takesOutput = sources.some((source) => !/(node_modules\/?|\.json)$/.test(source));
+  const skippedBuild = takesOutput ? skippedBuildOf(image) : undefined;
+  return { offered: entriesOf(library, image, true), assumedPaths: unknown, skippedBuild };
 }
 
 function withLabels(image: Image, labels: Build['labels']): Image {

@@ -138,6 +138,31 @@ it('hashes with bcrypt, although its code is compiled', async () => {
   expect(await run('node a.mjs')).toBe('true true false\ndata and salt arguments required');
 });
 
+it('lets a mounted project bring its packages, and its tools for development', async () => {
+  const folder = folderInMemory({
+    'hi/package.json': { name: 'hi', version: '1.0.0' },
+    'hi/index.js': 'exports.a = 7',
+  });
+  const manifest = { scripts: { dev: 'nodemon a.js' }, dependencies: { hi: '^1' }, devDependencies: { nodemon: '^3' } };
+  const files = { 'a.js': "console.log(require('hi').a, typeof require('dotenv'))", 'b/a.js': "require('hi')" };
+  const { shell } = await project({ ...manifest, optionalDependencies: { dotenv: '^17' } }, files, folder);
+  expect(await shell('docker run --rm -v $PWD:/app app npm run dev')).toMatch(/^7 object$/m);
+  expect(await shell('docker run --rm -v $PWD/b:/app app node a.js')).toContain("Cannot find module 'hi'");
+});
+
+it('copies a source that ends in a dot, from the context and from a stage', async () => {
+  const Dockerfile = 'FROM alpine\nCOPY lib/. /a/\nFROM alpine\nCOPY --from=0 /a/. /b/\nCOPY lib//x /b/y\n';
+  const { run } = await project({}, { Dockerfile, 'lib/x': '' });
+  expect(await run('ls /b')).toBe('x\ny');
+});
+
+it('has a dns.Resolver, and the codes of its errors', async () => {
+  const source = `const dns = require('dns');
+    new dns.Resolver({ tries: 1 }).resolve4('nowhere', ({ code }) => console.log(code === dns.NOTFOUND));`;
+  const { run } = await project({}, { 'a.js': source });
+  expect(await run('node a.js')).toBe('true');
+});
+
 describe('TypeScript', () => {
   const files = {
     'tsconfig.json':

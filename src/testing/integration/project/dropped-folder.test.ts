@@ -63,6 +63,28 @@ test('each line says what then runs, the log repeats its reason, and a failed bu
   expect((await user.plan()).need).toBeUndefined();
 });
 
+test('a line names the build step that did not run, or the mount that hides its output', async () => {
+  const built = `${NODE}COPY . .\nRUN npm install && npm run build\n`;
+  const files = {
+    'stack.yml': `services:
+  api: { build: api }
+  dev: { build: api, volumes: ["./api:/app"] }
+  web: { build: web }
+`,
+    'api/Dockerfile': `${built}${NODE}COPY --from=0 /app/dist dist\nCMD ["node", "dist/main.js"]\n`,
+    'api/package.json': '{"scripts": {"build": "nest build"}, "devDependencies": {"@nestjs/cli": "^11"}}',
+    'web/Dockerfile': `${built}CMD ["node", "-e", "setInterval(() => {}, 1e6)"]\n`,
+    'web/package.json': '{"scripts": {"build": "vite build"}, "devDependencies": {"vite": "^7"}}',
+  };
+  const { services } = await review({ files });
+  const missing = { is: 'missing-file', file: '/app/dist/main.js' };
+  expect(Object.fromEntries(services.map(({ name, execution }) => [name, execution]))).toEqual({
+    api: { kind: 'stand-in', reason: { ...missing, skippedBuild: 'nest build' } },
+    dev: { kind: 'stand-in', reason: { ...missing, mount: '/app' } },
+    web: { kind: 'code', skippedBuild: 'vite build' },
+  });
+});
+
 test('a repeated import keeps a choice against a build, and the placeholders of the others', async () => {
   const files = {
     'stack.yml': 'services:\n  a: { image: me/a }\n  b: { image: me/b }\n',

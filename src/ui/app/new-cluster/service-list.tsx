@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import type { JSX } from 'react';
-import { imitationText, standInReasonText } from '../../../diagnosis/words/execution-text.ts';
+import { imitationText, skippedBuildText, standInReasonText } from '../../../diagnosis/words/execution-text.ts';
 import type { ServiceLine } from '../../../protocol/import.ts';
 import { ServiceIcon } from '../../views/parts/task-icon.tsx';
 import { chooseDockerfile } from './import-state.ts';
@@ -50,7 +50,7 @@ export function ServiceList(props: { lines: readonly ServiceLine[]; dockerfiles:
 
 function whyText({ execution, standInPorts, taskError }: ServiceLine): string {
   if (!execution) return taskError ?? t`No task of it ran in a trial.`;
-  if (execution.kind === 'code') return '';
+  if (execution.kind === 'code') return execution.skippedBuild ? skippedBuildText(execution.skippedBuild) : '';
   if (execution.kind === 'imitated') return imitationText(execution);
   const reason = standInReasonText(execution.reason);
   const ports = standInPorts.join(', ');

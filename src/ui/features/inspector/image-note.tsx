@@ -6,7 +6,7 @@ import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { containerOfService, representativeContainer } from '../../../diagnosis/assessment/execution.ts';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';
-import { lackingText, standInReasonText } from '../../../diagnosis/words/execution-text.ts';
+import { lackingText, skippedBuildText, standInReasonText } from '../../../diagnosis/words/execution-text.ts';
 import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
 import { ManualLink } from '../../actions/manual-link.tsx';
 import { CodeLines } from '../../components/code.tsx';
@@ -28,13 +28,15 @@ function containerOf(snapshot: Snapshot, inspected: Inspected): ContainerView | 
 export function ImageNote({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
   const { standIn, ownPage, behaviour, execution } = containerOf(snapshot, inspected) ?? {};
   const lacks = execution?.kind === 'imitated' && execution.lacks;
-  if (!standIn && !ownPage && !behaviour && !lacks) return null;
+  const skippedBuild = execution?.kind === 'code' && execution.skippedBuild;
+  if (!standIn && !ownPage && !behaviour && !lacks && !skippedBuild) return null;
   return (
     <section aria-label={t`Simulated image`} className="mt-3 text-small leading-5 text-t2">
       {ownPage && (
         <p className="wrap-anywhere">{t`${ownPage} was recognised as a simple page. Its code does not run here: its text is served with the host name and environment variables filled in.`}</p>
       )}
       {lacks && <p className="wrap-anywhere">{lackingText(lacks)}</p>}
+      {skippedBuild && <p className="wrap-anywhere">{skippedBuildText(skippedBuild)}</p>}
       {standIn && (
         <>
           <p>{t`This image is a stand-in. Its real software does not run here: a generic server listens on its ports and stays up.`}</p>
