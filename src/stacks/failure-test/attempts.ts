@@ -3,7 +3,16 @@ import type { CallRequest } from '../../protocol/network-call.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
 import { standingsOf } from '../../sandbox/observer/standing.ts';
 import type { Request } from './page/page-call.ts';
-import { PATIENT_MS, PLAIN_GET, type Route, reachedBy, send, sourceOfError, type Target } from './routes.ts';
+import {
+  databaseErrorIn,
+  PATIENT_MS,
+  PLAIN_GET,
+  type Route,
+  reachedBy,
+  send,
+  sourceOfError,
+  type Target,
+} from './routes.ts';
 
 export interface Attempt extends Request {
   /** A `form` was filled in with made-up values. A request of the user's is `earlier` if its own moment is of no use. */
@@ -16,6 +25,7 @@ export interface Attempt extends Request {
   reaches: ReadonlySet<string>;
   /** The innermost of them that has failed, if one has. */
   serviceId: string;
+  databaseError: string | undefined;
   /** Copies the cluster as a failure has left it, with the program's log. */
   aftermath: (() => Trial) | null;
   /** A database holds data afterwards. */
@@ -23,7 +33,8 @@ export interface Attempt extends Request {
 }
 
 export const hasFailed = ({ status }: Pick<Attempt, 'status'>): boolean => status === null || status >= 500;
-export const isAccepted = ({ status }: Pick<Attempt, 'status'>): boolean => status !== null && status < 400;
+export const isAccepted = ({ status, databaseError }: Attempt): boolean =>
+  status !== null && status < 400 && !databaseError;
 
 /** The trial keeps what it writes. */
 export async function attempt(
@@ -44,6 +55,7 @@ export async function attempt(
     status,
     reaches: reachedBy(result.flow, snapshot).add(target.serviceId),
     serviceId: sourceOfError(result.flow, snapshot) ?? target.serviceId,
+    databaseError: databaseErrorIn(result.flow, snapshot),
     aftermath: hasFailed({ status }) ? trial.freeze() : null,
     isStored: [...standingsOf(snapshot).values()].some(({ live }) =>
       live.some(({ container }) => container.holds?.count),

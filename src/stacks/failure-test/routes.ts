@@ -34,6 +34,8 @@ export interface Route {
   reaches: ReadonlySet<string>;
   /** The ports on which services were called along the way, by their ids. */
   dialled: ReadonlyMap<string, number>;
+  /** See `databaseErrorIn`. */
+  databaseError?: string | undefined;
 }
 
 type Address = Pick<Route, 'host' | 'path'>;
@@ -228,7 +230,8 @@ export function routeOf(
   // A port without TLS answers the handshake with 400.
   const status = result.ok && !(tls && result.response.status === 400) ? result.response.status : null;
   const isConnected = result.connectMs !== undefined;
-  return { serviceId, port, node, host, path, tls, status, reaches, dialled, isRefused, isConnected };
+  const databaseError = databaseErrorIn(result.flow, after);
+  return { serviceId, port, node, host, path, tls, status, reaches, dialled, isRefused, isConnected, databaseError };
 }
 
 /** Returns the id of the innermost service that has answered a request with a server error, or has left it unanswered. */
@@ -236,6 +239,16 @@ export const sourceOfError = (flow: number, snapshot: Snapshot): string | undefi
   hopsOf(flow, snapshot).findLast(({ to, request, outcome }) =>
     outcome?.ok ? outcome.status >= 500 : to && /^[A-Z]+ \//.test(request),
   )?.to?.workload.id;
+
+const DATABASE_ERROR = /^(ERROR|FATAL)\b/;
+/** A correct program runs into these, and handles them. */
+const EXPECTED_ERROR = /duplicate|violates|constraint|already exists/i;
+
+/** Returns the first error with which an SQL server has answered on a request's way. A program may hide it behind 200. */
+export const databaseErrorIn = (flow: number, snapshot: Snapshot): string | undefined =>
+  hopsOf(flow, snapshot)
+    .flatMap(({ outcome }) => (outcome?.ok && outcome.status === 0 ? outcome.answer : []))
+    .find((answer) => DATABASE_ERROR.test(answer) && !EXPECTED_ERROR.test(answer));
 
 const hopsOf = (flow: number, { network }: Pick<Snapshot, 'network'>): readonly RequestHop[] =>
   network?.traces.find((trace) => trace.flow === flow)?.hops ?? [];

@@ -20,9 +20,9 @@ require('http').createServer(async (request, response) => {
 `;
 const page = (html: string): string => `app.get('/', () => [200, ${JSON.stringify(html)}]);`;
 
-function deployed(routes: string, services = ''): Promise<CheckedStack> {
+function deployed(routes: string, services = '', build = ''): Promise<CheckedStack> {
   const files = {
-    'notes/Dockerfile': DOCKERFILE,
+    'notes/Dockerfile': DOCKERFILE + build,
     'notes/stack.yml': STACK + services,
     'notes/package.json': '{}',
     'notes/server.js': SERVER,
@@ -83,6 +83,27 @@ app.post('/users', (name) => (names.has(name) ? [500, ''] : [201, String(names.a
   await stack.run(`${BUILD_NOTES} && ${DEPLOY_NOTES}`);
   await stack.run('sleep 30 && curl -sf -d bob localhost:8080/users');
   expect((await stack.answers()).state, 'the old version no longer counts').toBe('kept');
+});
+
+test('an error of the database that the program hides leaves it open, for a write and for a read', async () => {
+  const routes = `const db = new (require('pg').Pool)({ host: 'db', user: 'postgres', password: 'x' });
+const quiet = (sql) => () => db.query(sql).then(() => [200, 'done'], () => [200, '[]']);
+app.get('/', quiet('SELECT 1'));
+app.post('/notes', quiet('INSERT INTO note VALUES (1)'));
+app.get('/notes', quiet('SELECT * FROM nots'));`;
+  const db = '  db:\n    image: postgres:17\n    environment: { POSTGRES_PASSWORD: x }\n';
+  const stack = await deployed(routes, db, 'RUN npm install pg\n');
+  expect((await stack.answers()).state).toBe('kept');
+  for (const [options, table] of [
+    ['-d one', 'note'],
+    ['', 'nots'],
+  ]) {
+    await stack.run(`curl -sf ${options} localhost:8080/notes`);
+    expect(await stack.answers()).toMatchObject({
+      state: 'open',
+      note: expect.stringContaining(`relation "${table}" does not exist`),
+    });
+  }
 });
 
 test('an API without a page is open until it has answered, also behind a login', async () => {

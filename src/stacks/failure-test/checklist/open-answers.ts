@@ -38,6 +38,7 @@ export function whyAnswersIsOpen(baseline: Baseline): string | null {
     ...new Set(gaps.flatMap(({ why }) => why ?? [])),
     unsteady && t`${unsteady} failed at first, and answered later.`,
     untried && t`Not yet seen to work: ${untried}.`,
+    ...hiddenErrors(baseline),
   ].filter(Boolean);
   const unused = reasons.length === 0 ? whyUnused(baseline) : null;
   if (reasons.length === 0 && !unused) return null;
@@ -47,6 +48,18 @@ export function whyAnswersIsOpen(baseline: Baseline): string | null {
     unused,
     canBeClosed && t`Use the application in the Browser or with curl, and your requests are tried too.`,
   );
+}
+
+/** Made-up values, and writes that are repeated on other data, may be to blame for their own errors. */
+function hiddenErrors({ visit, attempts }: Baseline): string[] {
+  const reads = visit.answered.map((route) => ({ ...route, method: 'GET' }));
+  const own = attempts.filter((one) => one.source === 'user' && !hasFailed(one));
+  return [...reads, ...own].flatMap(({ method, path, status, databaseError }) => {
+    const call = callText({ method, path });
+    return databaseError
+      ? t`${call} gets status ${status}, although the database has answered “${databaseError}”.`
+      : [];
+  });
 }
 
 /** A 404 shows that a program listens, and not that it works. */
