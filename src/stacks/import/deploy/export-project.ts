@@ -7,6 +7,7 @@ import type { ExportStep, ProjectExport } from '../../../protocol/project-plan.t
 import { editStack } from '../../edit/edit-stack.ts';
 import { exportCommands } from '../../recreate/export-command.ts';
 import { quoted } from '../../recreate/swarm-commands.ts';
+import { gitIgnores } from '../git-ignore.ts';
 import { type Build, buildCommands, localRegistryPort } from './builds.ts';
 import { type Registry, registryOn, type SimulatedSwarm } from './export-registry.ts';
 import { type Folder, type FolderStack, nameFor, stackDeployCommand, stackIn } from './folder-stack.ts';
@@ -58,7 +59,21 @@ export function exportProject(folder: Folder, swarm: SimulatedSwarm): ProjectExp
     }),
   ];
   const taken = [...folder.files.keys()].map((file) => file.replace(/\.md$/, ''));
-  return { name, files: { ...files, [`${freeName('DEPLOY', taken)}.md`]: pageOf(name, steps) }, steps };
+  return {
+    name,
+    files: { ...files, ...ignoringVariables(files, found), [`${freeName('DEPLOY', taken)}.md`]: pageOf(name, steps) },
+    steps,
+  };
+}
+
+/** The import has copied these values out of `.env` or the user's answers, so Git must not take them for source. */
+function ignoringVariables(
+  files: Readonly<Record<string, string>>,
+  { variablesFile }: FolderStack,
+): Record<string, string> {
+  if (!variablesFile || gitIgnores(new Map(Object.entries(files)))(variablesFile)) return {};
+  const rules = (files['.gitignore'] ?? '').replace(/[^\n]$/, '$&\n');
+  return { '.gitignore': `${rules}/${variablesFile}\n` };
 }
 
 function pageOf(name: string, steps: readonly ExportStep[]): string {

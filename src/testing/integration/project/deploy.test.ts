@@ -1,6 +1,7 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
 import { notesFiles } from '../../../content/examples/notes.ts';
+import { gitIgnores } from '../../../stacks/import/git-ignore.ts';
 import { connect } from '../../saved-work/page-calls.ts';
 import { projectUser } from './project-user.ts';
 
@@ -60,6 +61,20 @@ test('a stack file alone is only deployed, under the name that it has got, and a
   await user.run('docker stack deploy -c stack.yml live');
   await user.write({ 'stack.yml': stack(['image: nginx', 'replicas: 2']) });
   expect(await user.plan()).toEqual({ commands: ['cd ~/site', 'docker stack deploy -c stack.yml live'] });
+});
+
+test('the export keeps Git from the variables that the import has copied out of .env', async () => {
+  const files = {
+    'stack.yml': 'services:\n  web:\n    image: nginx\n    environment: [PASSWORD=$PASSWORD]\n',
+    '.env': 'PASSWORD=Otter9\n',
+    '.gitignore': '.env',
+  };
+  const { plan } = await connect()({ call: 'read-import', name: 'shop', files });
+  const { project } = await (await projectUser(plan.start, '')).exported();
+  const isIgnored = gitIgnores(new Map(Object.entries(project.files)));
+  const holders = Object.keys(project.files).filter((name) => project.files[name].includes('Otter9'));
+  expect(holders).toContain('shop-variables.sh');
+  expect(holders.filter((name) => !isIgnored(name))).toEqual([]);
 });
 
 test('the export has the commands for real hosts, and pins to a label in place of a simulated node', async () => {
