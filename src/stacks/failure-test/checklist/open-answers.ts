@@ -54,8 +54,8 @@ export function whyAnswersIsOpen(baseline: Baseline): string | null {
 function hiddenErrors({ visit, attempts }: Baseline): string[] {
   const reads = visit.answered.map((route) => ({ ...route, method: 'GET' }));
   const own = attempts.filter((one) => one.source === 'user' && !hasFailed(one));
-  return [...reads, ...own].flatMap(({ method, path, status, databaseError }) => {
-    const call = callText({ method, path });
+  return [...reads, ...own].flatMap(({ method, path, status: given, databaseError }) => {
+    const [call, status] = [callText({ method, path }), String(given)];
     return databaseError
       ? t`${call} gets status ${status}, although the database has answered “${databaseError}”.`
       : [];
