@@ -15,6 +15,8 @@ export interface BuildHint {
   /** Absolute. */
   context: string;
   target?: string;
+  /** The build's arguments, as `NAME=value`. */
+  args: string[];
 }
 
 const SCRIPT =
@@ -44,8 +46,14 @@ function fromServices(key: string, text: string): BuildHint[] {
     const [image, target] = [textOf(valueAt(definition, 'image')), textOf(valueAt(build, 'target'))];
     // The stage for development is seldom the one that is deployed.
     const isDeployed = target !== undefined && !/dev|test|debug/i.test(target);
-    return { images: image ? [image] : [], service, dockerfile, context, ...(isDeployed && { target }) };
+    const args = pairsOf(valueAt(build, 'args'));
+    return { images: image ? [image] : [], service, dockerfile, context, args, ...(isDeployed && { target }) };
   });
+}
+
+function pairsOf(value: Value | undefined): string[] {
+  if (isMapping(value)) return [...value].map(([name, given]) => `${name}=${given ?? ''}`);
+  return Array.isArray(value) ? value.flatMap((pair) => textOf(pair) ?? []) : [];
 }
 
 /** Reads the steps with `docker/build-push-action`. */
@@ -55,12 +63,16 @@ function fromWorkflow(text: string): BuildHint[] {
     .flatMap((job) => valueAt(job, 'steps') ?? [])
     .filter((step) => textOf(valueAt(step, 'uses'))?.includes('build-push-action'))
     .map((step) => {
-      const [folder = '.', file, tags = '', target] = ['context', 'file', 'tags', 'target'].map((name) =>
-        textOf(valueAt(step, 'with', name)),
-      );
+      const [folder = '.', file, tags = '', target, args = ''] = [
+        'context',
+        'file',
+        'tags',
+        'target',
+        'build-args',
+      ].map((name) => textOf(valueAt(step, 'with', name)));
       const context = resolvePath(HOME, folder);
       const dockerfile = keyOf(file ?? `${context}/Dockerfile`);
-      return { images: tags.split(/[,\n]/), dockerfile, context, ...(target && { target }) };
+      return { images: tags.split(/[,\n]/), dockerfile, context, args: args.split('\n'), ...(target && { target }) };
     });
 }
 
@@ -100,6 +112,7 @@ export const untagged = (image: string): string =>
 
 function fromArguments(args: readonly string[], folder: string): BuildHint {
   const images: string[] = [];
+  const buildArgs: string[] = [];
   const flags = new Map<string, string>();
   let path: string | undefined;
   for (let at = 0; at < args.length; at++) {
@@ -108,11 +121,12 @@ function fromArguments(args: readonly string[], folder: string): BuildHint {
     else if (!WITHOUT_VALUE.test(word)) {
       const [name = '', value = args[++at] ?? ''] = word.split(/=(.*)/);
       if (name === '-t' || name === '--tag') images.push(value);
+      else if (name === '--build-arg') buildArgs.push(value);
       else flags.set(name, value);
     }
   }
   const context = resolvePath(folder, path ?? '.');
   const [file, target] = [flags.get('-f') ?? flags.get('--file'), flags.get('--target')];
   const dockerfile = keyOf(file ? resolvePath(folder, file) : `${context}/Dockerfile`);
-  return { images, dockerfile, context, ...(target && { target }) };
+  return { images, dockerfile, context, args: buildArgs, ...(target && { target }) };
 }

@@ -46,6 +46,28 @@ test.each([
   expect(completed({ ...A_B, ...files }).built).toEqual(CROSSED);
 });
 
+test.each([
+  [
+    'a README',
+    'README.md',
+    ['one', 'two'].map((part) => `docker build --build-arg PART=${part} --build-arg=KEY=k -t me/${part} a`).join('\n'),
+  ],
+  [
+    'a Compose file',
+    'compose.dev.yml',
+    stack(
+      'one: { build: { context: a, args: { PART: one, KEY: k } } }',
+      'two: { build: { context: a, args: [PART=two, KEY=k] } }',
+    ),
+  ],
+])('images from one Dockerfile get the arguments that tell them apart, from %s', (_, name, text) => {
+  const { services } = completed({ ...A_B, [name]: text });
+  expect([...services.values()].map(({ build }) => Object.fromEntries(build.args ?? []))).toEqual([
+    { PART: 'one' },
+    { PART: 'two' },
+  ]);
+});
+
 test('without evidence nothing is matched, and a choice wins over any', () => {
   expect(completed(A_B).built).toEqual([]);
   const files = { ...A_B, 'README.md': 'docker build -t me/one a\ndocker build -t me/two b' };

@@ -79,11 +79,16 @@ const draftsOf = (recipes: readonly Recipe[]): Record<string, string> =>
   Object.fromEntries(recipes.flatMap(({ dockerfile, draft }) => (draft ? [[dockerfile, draft]] : [])));
 
 /** Returns the value of `build:` for a stack file in the folder `base`. */
-function buildKey({ recipe, context, target }: Match, base: string): Plain {
+function buildKey({ recipe, context, target, args = [] }: Match, base: string): Plain {
   const dockerfile = relativePath(context, resolvePath(HOME, recipe.dockerfile)).replace(/^\.\//, '');
   const isUsual = dockerfile === 'Dockerfile';
   const path = relativePath(base, context);
-  return isUsual && !target ? path : { context: path, ...(!isUsual && { dockerfile }), ...(target && { target }) };
+  const more = {
+    ...(!isUsual && { dockerfile }),
+    ...(target && { target }),
+    ...(args.length > 0 && { args: [...args] }),
+  };
+  return Object.keys(more).length === 0 ? path : { context: path, ...more };
 }
 
 /** Throws a `CallError` if Docker refuses the stack even so. */

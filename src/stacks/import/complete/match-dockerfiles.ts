@@ -16,6 +16,8 @@ export interface Match {
   /** Absolute. */
   context: string;
   target?: string | undefined;
+  /** Arguments of the build, as `NAME=value`. */
+  args?: readonly string[];
 }
 
 export interface Evidence {
@@ -91,8 +93,20 @@ export function matchDockerfiles(
     byImage.set(image, match);
     taken.set(dockerfile, untagged(image));
   }
-  return new Map(own.flatMap((name) => (byImage.has(imageOf(name)) ? [[name, byImage.get(imageOf(name))!]] : [])));
+  const all = [...byImage.values()];
+  return new Map(
+    own.flatMap((name) => {
+      const match = byImage.get(imageOf(name));
+      return match ? [[name, { ...match, args: tellingArgs(match, all) }]] : [];
+    }),
+  );
 }
+
+/** Keeps the plain arguments that tell the images of one Dockerfile apart. Others, such as a token, stay where they are. */
+const tellingArgs = ({ recipe, args = [] }: Match, all: readonly Match[]): string[] =>
+  args.filter(
+    (pair) => /^\w+=[^$]+$/.test(pair) && all.some((other) => other.recipe === recipe && !other.args?.includes(pair)),
+  );
 
 const targetPorts = ({ ports }: ServiceConfig): number[] => (ports ?? []).map(({ target }) => target);
 
@@ -113,7 +127,7 @@ function judge(
   const guessed = recipe.draft ? Math.sign(byName) * (1 + (byName + byPort) / SCORE.sameService) : byName + byPort;
   const isOnlyProgram = evidence.recipes.length === 1;
   return {
-    match: matchFor(recipe, best?.hint),
+    match: { ...matchFor(recipe, best?.hint), args: best?.hint.args ?? [] },
     score: (best?.score ?? 0) + (isOnlyProgram ? byName + byPort : guessed),
   };
 }
