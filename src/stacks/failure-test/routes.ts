@@ -244,11 +244,18 @@ const DATABASE_ERROR = /^(ERROR|FATAL)\b/;
 /** A correct program runs into these, and handles them. */
 const EXPECTED_ERROR = /duplicate|violates|constraint|already exists/i;
 
-/** Returns the first error with which an SQL server has answered on a request's way. A program may hide it behind 200. */
-export const databaseErrorIn = (flow: number, snapshot: Snapshot): string | undefined =>
-  hopsOf(flow, snapshot)
-    .flatMap(({ outcome }) => (outcome?.ok && outcome.status === 0 ? outcome.answer : []))
-    .find((answer) => DATABASE_ERROR.test(answer) && !EXPECTED_ERROR.test(answer));
+/**
+ * Returns the error with which an SQL server has answered a request's last query. A program may hide it behind 200. One
+ * that goes on after an error, for example by creating the missing table, has handled it.
+ */
+export function databaseErrorIn(flow: number, snapshot: Snapshot): string | undefined {
+  const answer = hopsOf(flow, snapshot)
+    .flatMap(({ request, outcome }) =>
+      outcome?.ok && outcome.status === 0 && !/^ROLLBACK/i.test(request) ? outcome.answer : [],
+    )
+    .findLast(Boolean);
+  return answer && DATABASE_ERROR.test(answer) && !EXPECTED_ERROR.test(answer) ? answer : undefined;
+}
 
 const hopsOf = (flow: number, { network }: Pick<Snapshot, 'network'>): readonly RequestHop[] =>
   network?.traces.find((trace) => trace.flow === flow)?.hops ?? [];
