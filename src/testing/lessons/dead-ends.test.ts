@@ -58,7 +58,8 @@ test.each([
 );
 
 describe.each(table)('%s', (_, lesson, index) => {
-  test.for(seeds(1))('has no dead end after mischief, in round %i', (round) =>
+  // The suite takes every third lesson. `SWARMSCOPE_SEEDS` plays its rounds in all of them.
+  test.for(seeds(index % 3 === 0 ? 1 : 0))('has no dead end after mischief, in round %i', (round) =>
     playWithMischief(lesson, (round - 1) * 1000 + index),
   );
   test('raises no notice by its alternative, or else its solution', () => expectNoDifference(lesson));
