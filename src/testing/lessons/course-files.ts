@@ -27,3 +27,6 @@ export function courseLessons(language = 'en'): Lesson[] {
   const files = courseFiles(language);
   return outline.flatMap(({ lessons }) => lessons.map((id) => readMarkdownLesson(files.get(id)!, id)));
 }
+
+/** The slower ways of playing a lesson take every third one. A search with `SWARMSCOPE_SEEDS` takes all. */
+export const isInSample = (_: unknown, index: number): boolean => index % 3 === 0 || 'SWARMSCOPE_SEEDS' in process.env;

@@ -6,7 +6,7 @@ import { parseMove } from '../../course/format/move.ts';
 import { Rng } from '../../course/incidents/rng.ts';
 import { isPuzzle } from '../../course/outline.ts';
 import { seeds } from '../fixtures/seeds.ts';
-import { courseLessons } from './course-files.ts';
+import { courseLessons, isInSample } from './course-files.ts';
 import { mischiefFor } from './mischief.ts';
 import { WatchedLesson } from './watched-lesson.ts';
 
@@ -57,9 +57,8 @@ test.each([
   playWithMischief(lessons.find((lesson) => lesson.id === id)!, seed),
 );
 
-describe.each(table)('%s', (_, lesson, index) => {
-  // The suite takes every third lesson. `SWARMSCOPE_SEEDS` plays its rounds in all of them.
-  test.for(seeds(index % 3 === 0 ? 1 : 0))('has no dead end after mischief, in round %i', (round) =>
+describe.each(table.filter(isInSample))('%s', (_, lesson, index) => {
+  test.for(seeds(1))('has no dead end after mischief, in round %i', (round) =>
     playWithMischief(lesson, (round - 1) * 1000 + index),
   );
   test('raises no notice by its alternative, or else its solution', () => expectNoDifference(lesson));

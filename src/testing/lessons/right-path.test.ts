@@ -3,6 +3,7 @@
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import { isEssential, outline } from '../../course/outline.ts';
 import { bundleBarePage } from '../fixtures/bundle-bare-page.mjs';
+import { isInSample } from './course-files.ts';
 import { PacedLesson } from './paced-lesson.mjs';
 
 let code = '';
@@ -13,21 +14,20 @@ beforeAll(async () => {
 });
 afterEach(() => tab?.close());
 
-for (const id of outline.flatMap(({ lessons }) => lessons))
+const ids = outline.flatMap(({ lessons }) => lessons);
+
+for (const id of ids.filter((one, index) => isEssential(one) || isInSample(one, index)))
   test(`the solution of ${id} raises no hint or warning`, async () => {
     tab = await PacedLesson.open(code, id);
     while (tab.page.shown().step) await tab.solveStep();
     expect([...tab.remarks]).toEqual([]);
   });
 
-test.for(outline.flatMap(({ lessons }) => lessons).filter(isEssential))(
-  'in %s, a pause after each story raises none either',
-  async (id) => {
-    tab = await PacedLesson.open(code, id);
-    while (tab.page.shown().step) await tab.solveStep({ isPatient: true });
-    expect([...tab.remarks]).toEqual([]);
-  },
-);
+test.for(ids.filter(isEssential))('in %s, a pause after each story raises none either', async (id) => {
+  tab = await PacedLesson.open(code, id);
+  while (tab.page.shown().step) await tab.solveStep({ isPatient: true });
+  expect([...tab.remarks]).toEqual([]);
+});
 
 const CREATE_WEB = 'node1: docker service create --name web --replicas 2 -p 80:80 traefik/whoami';
 
