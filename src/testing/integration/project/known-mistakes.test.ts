@@ -91,8 +91,8 @@ const deployed = (services) =>
 
 test.for([
   ['contents', 'broken'],
-  ['content', 'kept'],
-  ['content/images', 'kept'],
+  ['content', 'assumed'],
+  ['content/images', 'assumed'],
 ])('with a volume at /var/lib/ghost/%s, the promise of data is %s', SLOW, async ([folder, state]) => {
   const stack = await deployed(`  blog:
     image: ghost:5
