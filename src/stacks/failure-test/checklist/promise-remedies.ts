@@ -29,7 +29,7 @@ export async function remediesFor(
   context: Context,
   onRemedies: (remedies: readonly Remedy[]) => void,
 ): Promise<Remedies> {
-  // No change to the stack file mends a line of code that makes requests fail from the start.
+  // No change to the stack file fixes a line of code that makes requests fail from the start.
   if (id === 'dead-route' && experiment === 'start:' && /\.[cm]?[jt]s$/.test(place?.file ?? ''))
     return { remedies: [], whyNone: '' };
   const { baseline, ran } = context;
