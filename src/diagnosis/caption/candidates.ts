@@ -7,9 +7,10 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import { LOOP_GAP } from '../../protocol/request-story.ts';
-import { beginningOf, type StoryView } from '../../protocol/story.ts';
-import { captionRoleOf, TRAITS } from '../findings/finding-traits.ts';
-import type { CaptionRole } from '../findings/traits.ts';
+import type { StoryView } from '../../protocol/story.ts';
+import { captionRoleOf, TRAITS, yieldsToOf } from '../findings/finding-traits.ts';
+import { aroseDuringStory } from '../findings/relations.ts';
+import type { CaptionRole, YieldsTo } from '../findings/traits.ts';
 import type { CaptionInput, CaptionTopic } from './caption-input.ts';
 import type { Tier } from './tiers.ts';
 
@@ -76,7 +77,8 @@ function findingCandidates(input: CaptionInput): Candidate[] {
     const { defersToOther, outranksStory } = TRAITS[finding.code];
     if (defersToOther(finding, findings)) return [];
     const placer = finding.severity === 'note' ? PLACE_BY_ROLE[captionRoleOf(finding, findings)] : placeProblem;
-    const placement = story && outranksStory(finding, story) ? { tier: 'hold-up' as const } : placer(finding, input);
+    const placement =
+      story && outranksStory(finding, story, input.reportAt) ? { tier: 'hold-up' as const } : placer(finding, input);
     return placement ? { since: finding.since, topic: { is: 'finding', finding }, ...placement } : [];
   });
 }
@@ -109,10 +111,6 @@ function blocksStory(
 /** Returns true for the story of a lost quorum, whose recap lasts until the quorum is back. */
 export const isWithoutQuorum = ({ steps }: StoryView): boolean => steps.includes('quorum-lost');
 
-/** Returns true if the finding arose during the story, and no command or fault has followed it. */
-export const aroseDuringStory = ({ isNew, since }: Finding, story: StoryView | null | undefined): boolean =>
-  isNew && since >= (story ? beginningOf(story) : NEVER);
-
 /** A note that is older than the story waits until that is over. */
 const placeNote: Placer = ({ isNew }, { story }) => isNew && !story && { tier: 'news' };
 /** A note that arose during the story is dated no earlier than the story's end, so that it can replace the recap. */
@@ -121,32 +119,27 @@ const inPlaceOfRecap: Placer = (note, input) =>
     ? { tier: 'news', since: Math.max(note.since, endOf(input.story)) }
     : placeNote(note, input);
 
-/** Returns true if the failure test has reported since the story ended. */
-const isReportDue = ({ story, reportAt = -1 }: CaptionInput): boolean => reportAt >= endOf(story);
-
 /** Returns true if a later request of the user, or a loop that also had answers, supersedes this failure. */
 const isSuperseded = ({ since }: Finding, { typedRequest: request }: CaptionInput): boolean =>
   Boolean(request && request.run.answers.length > 0 && since <= request.endedAt);
 
 /** A note that arose while the user's request was under way says more than the reply, as after a refused login. */
-const placeAnswer: Placer = (note, input) => {
+const placeFirst: Placer = (note, input) => {
   const { typedRequest: request } = input;
   if (request && request.ref.sentAt < note.since && note.since < request.endedAt)
     return { tier: 'answer', since: request.endedAt + 1 };
   return !isSuperseded(note, input) && { tier: 'answer' };
 };
 
-/** Places a note by its role in the caption (`CaptionRole`). */
+const PLACE_ANSWER: Record<YieldsTo, Placer> = {
+  nothing: placeFirst,
+  story: ({ isNew }, { story }) => isNew && !isInProgress(story) && { tier: 'answer' },
+  problems: (note, input) => !isSuperseded(note, input) && { tier: 'news' },
+};
+
 const PLACE_BY_ROLE: Record<CaptionRole, Placer> = {
-  'as-answer': placeAnswer,
-  'as-symptom': (note, input) => !isSuperseded(note, input) && { tier: 'news' },
-  'at-once': (note, input) =>
-    aroseDuringStory(note, input.story) && !isReportDue(input) ? { tier: 'hold-up' } : inPlaceOfRecap(note, input),
-  'beside-story': ({ isNew }, { story }) => isNew && !isInProgress(story) && { tier: 'answer' },
-  'as-cause': inPlaceOfRecap,
-  'for-recap': inPlaceOfRecap,
-  'beside-recap': placeNote,
-  'by-recap': ({ isNew }) => isNew && { tier: 'note' },
-  'by-cause': placeNote,
-  'for-cause': placeNote,
+  answer: (note, input) => PLACE_ANSWER[yieldsToOf(note, input.findings ?? [])](note, input),
+  warning: inPlaceOfRecap,
+  remark: placeNote,
+  background: ({ isNew }) => isNew && { tier: 'note' },
 };

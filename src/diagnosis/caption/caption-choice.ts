@@ -7,10 +7,10 @@ import type { Finding } from '../../protocol/finding.ts';
 import { LOOP_FROM } from '../../protocol/request-story.ts';
 import { beginningOf, type StoryView } from '../../protocol/story.ts';
 import type { Surprise } from '../../protocol/surprise.ts';
-import { captionRoleOf, TRAITS } from '../findings/finding-traits.ts';
-import { causeOf, effectsOf } from '../findings/relations.ts';
+import { captionRoleOf, TRAITS, yieldsToOf } from '../findings/finding-traits.ts';
+import { aroseDuringStory, causeOf, effectsOf } from '../findings/relations.ts';
 import { surpriseKindOf } from '../surprises/kinds.ts';
-import { aroseDuringStory, type Candidate, isInProgress, isWithoutQuorum, SOURCES } from './candidates.ts';
+import { type Candidate, isInProgress, isWithoutQuorum, SOURCES } from './candidates.ts';
 import type { CaptionInput, CaptionTopic } from './caption-input.ts';
 import { TIERS } from './tiers.ts';
 
@@ -94,10 +94,11 @@ const OVERLAP: Micros = 15_000_000;
 function noteForStory(story: StoryView, { findings = [] }: CaptionInput): Finding | undefined {
   const others = findings.filter(({ subject }) => !story.nodes.includes(subject.name));
   const faults = others.filter((one) => isFault(one, findings) && !story.findings.includes(one.id));
-  const role = isInProgress(story) ? 'beside-story' : 'beside-recap';
-  const note = others.find(
-    (one) => one.severity === 'note' && captionRoleOf(one) === role && aroseDuringStory(one, story),
-  );
+  const mayFollowHeadline = (one: Finding): boolean =>
+    isInProgress(story)
+      ? captionRoleOf(one) === 'answer' && yieldsToOf(one, findings) === 'story'
+      : captionRoleOf(one) === 'remark';
+  const note = others.find((one) => one.severity === 'note' && mayFollowHeadline(one) && aroseDuringStory(one, story));
   const overlaps = (one: Finding): boolean =>
     isInProgress(story)
       ? aroseDuringStory(one, story) && TRAITS[one.code].failure === null

@@ -5,7 +5,7 @@
  */
 
 import type { Finding } from '../../protocol/finding.ts';
-import { captionRoleOf, TRAITS } from '../findings/finding-traits.ts';
+import { TRAITS } from '../findings/finding-traits.ts';
 import { findingTextOf, hintFor, subjectOf } from '../findings/finding-words.ts';
 import { causeOf, effectsOf } from '../findings/relations.ts';
 import { reasonFor } from '../findings/symptoms.ts';
@@ -13,12 +13,12 @@ import type { CaptionText } from '../words/wording.ts';
 
 /** Returns the finding whose text is shown for this one: its cause or itself. */
 export const shownFindingOf = (finding: Finding, findings: readonly Finding[]): Finding =>
-  (captionRoleOf(finding) === 'by-cause' && causeOf(finding, findings)) || finding;
+  (TRAITS[finding.code].showsItsCause && causeOf(finding, findings)) || finding;
 
 export function describeFinding(chosen: Finding, findings: readonly Finding[]): CaptionText {
   const finding = shownFindingOf(chosen, findings);
-  // An effect with the role `for-cause`, such as a paused update, is described in place of its cause.
-  const effect = effectsOf(finding, findings).find((one) => captionRoleOf(one) === 'for-cause');
+  // Some effects, such as a paused update, are described in place of their cause.
+  const effect = effectsOf(finding, findings).find(({ code }) => TRAITS[code].hidesItsCause);
   const { symptom, cause, misfit, caption } = findingTextOf(effect ?? finding, findings);
   const hint = hintFor(finding, findings);
   const reason = reasonFor(finding, findings);

@@ -12,12 +12,12 @@ import {
   defersWhileWaiting,
   defersWithCause,
   failsRegardlessOfLoad,
+  interruptsStory,
+  isUsersOwnFailure,
   judgesRecap,
-  roleOfFailedRequest,
-  roleOfRollback,
 } from './relations.ts';
 import { explainsStory } from './symptoms.ts';
-import { type CaptionRole, DEFAULT_TRAITS, type Traits } from './traits.ts';
+import { type CaptionRole, DEFAULT_TRAITS, type Derived, type Traits, type YieldsTo } from './traits.ts';
 
 /** The traits in which each code differs from `DEFAULT_TRAITS`. */
 const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
@@ -31,14 +31,14 @@ const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
   'clock-wrong': {},
   'manager-stopped': {},
   partition: { category: 'link', causesTimeouts: true },
-  'link-degraded': { captionRole: 'by-recap', category: 'link' },
+  'link-degraded': { captionRole: 'background', category: 'link' },
   'vxlan-blocked': { hasExactStart: true, category: 'firewall', causesTimeouts: true },
   'port-blocked': { hasExactStart: true, category: 'firewall' },
   'mtu-mismatch': { category: 'hardware', causesTimeouts: true },
   'subnet-overlap': { needs: 'api' },
   'address-unreachable': {},
   'join-pending': { hasExactStart: true },
-  'node-left': { hasExactStart: true, harm: 'worked-around', captionRole: 'by-recap', category: 'absence' },
+  'node-left': { hasExactStart: true, harm: 'worked-around', captionRole: 'background', category: 'absence' },
   'node-down': {
     needs: 'api',
     hasExactStart: true,
@@ -55,7 +55,7 @@ const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
     needs: 'api',
     hasExactStart: true,
     harm: 'requested',
-    captionRole: 'by-recap',
+    captionRole: 'background',
     category: 'availability',
   },
   'node-paused': { needs: 'api', hasExactStart: true, harm: 'requested' },
@@ -76,34 +76,38 @@ const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
   'crash-loop': { needs: 'api', hasExactStart: true, harm: 'tasks', outage: 'tasks', failure: 'repeating' },
   overloaded: { harm: 'requests', outranksStory: judgesRecap, defersToOther: defersWhileOverloaded },
   'catching-up': { outranksStory: judgesRecap, defersToOther: failsRegardlessOfLoad },
-  'caught-up': { harm: 'requested', captionRole: 'for-recap', defersToOther: failsRegardlessOfLoad },
+  'caught-up': { harm: 'requested', captionRole: 'warning', defersToOther: failsRegardlessOfLoad },
   unhealthy: { needs: 'api', harm: 'tasks', outage: 'tasks', failure: 'repeating', outranksStory: blamesLoad },
   'task-paused': { harm: 'tasks', causesTimeouts: true },
   'task-failed': { needs: 'api', harm: 'tasks', isTransient: true, outage: 'tasks' },
   'not-restarted': { needs: 'api', harm: 'tasks', outage: 'tasks', failure: 'final' },
   'service-finished': { needs: 'api', harm: 'requested' },
-  'scaled-to-zero': { needs: 'api', harm: 'requested', captionRole: 'by-recap', category: 'replicas' },
+  'scaled-to-zero': { needs: 'api', harm: 'requested', captionRole: 'background', category: 'replicas' },
   'no-eligible-node': { needs: 'api', harm: 'requested', failure: 'service' },
   'update-running': { needs: 'api', harm: 'update' },
-  'update-paused': { needs: 'api', hasExactStart: true, harm: 'update', failure: 'service', captionRole: 'for-cause' },
-  'update-rolled-back': { captionRole: 'by-recap' },
-  'rollback-limited': { hasExactStart: true, captionRole: roleOfRollback },
+  'update-paused': { needs: 'api', hasExactStart: true, harm: 'update', failure: 'service', hidesItsCause: true },
+  'update-rolled-back': { captionRole: 'background' },
+  'rollback-limited': {
+    hasExactStart: true,
+    explainsFailingTasks: true,
+    captionRole: ({ figures }) => ('isFailing' in figures ? 'warning' : 'remark'),
+  },
   'job-running': { needs: 'api', harm: 'tasks' },
   'tasks-missing': { needs: 'api', harm: 'tasks', isTransient: true, outage: 'tasks' },
   // In the simulator, the surprise about stored data says more, if the volume holds any of the user's data.
   'volume-left-behind': {
     needs: 'api',
-    captionRole: ({ figures }) => ('isPresumed' in figures ? 'for-recap' : 'beside-recap'),
+    captionRole: ({ figures }) => ('isPresumed' in figures ? 'warning' : 'remark'),
   },
   'volume-not-reused': {},
-  'separate-databases': { captionRole: 'for-recap' },
-  'name-shared': { captionRole: 'for-recap' },
-  'container-unmanaged': { captionRole: 'for-recap' },
+  'separate-databases': { captionRole: 'warning' },
+  'name-shared': { captionRole: 'warning' },
+  'container-unmanaged': { captionRole: 'warning' },
   'requests-failing': {
     harm: 'requests',
     isTransient: true,
     outage: 'requests',
-    captionRole: 'by-cause',
+    showsItsCause: true,
     defersToOther: defersWithCause,
   },
   // The user's own failed request quotes the server's log.
@@ -112,54 +116,62 @@ const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
     outage: 'requests',
     defersToOther: (_, findings) => findings.some(({ code }) => code === 'request-failed'),
   },
-  'node-idle': { needs: 'api', captionRole: 'by-recap' },
-  'option-after-image': { captionRole: 'as-cause' },
-  'port-not-published': { captionRole: 'as-answer' },
-  'image-not-shared': { captionRole: 'as-cause' },
-  'check-needs-own-name': { captionRole: 'as-cause' },
-  'env-not-read': { captionRole: 'as-cause' },
+  'node-idle': { needs: 'api', captionRole: 'background' },
+  'option-after-image': { captionRole: 'warning', explainsFailingTasks: true },
+  'port-not-published': { captionRole: 'answer' },
+  'image-not-shared': { captionRole: 'warning', explainsFailingTasks: true },
+  'check-needs-own-name': { captionRole: 'warning', explainsFailingTasks: true },
+  'env-not-read': { captionRole: 'warning', explainsFailingTasks: true },
   'port-open-to-all': {},
-  'no-shared-network': { captionRole: 'as-cause' },
+  'no-shared-network': { captionRole: 'warning', explainsFailingTasks: true },
   'depends-on-ignored': {},
-  'image-rebuilt': { captionRole: 'at-once' },
-  'stop-waiting': { captionRole: 'at-once' },
-  'update-drops-requests': { captionRole: 'at-once' },
+  'image-rebuilt': { captionRole: 'warning', outranksStory: interruptsStory },
+  'stop-waiting': { captionRole: 'warning', outranksStory: interruptsStory },
+  'update-drops-requests': { captionRole: 'warning', outranksStory: interruptsStory },
   // A command that waits for failing tasks is listed under their problem.
   'command-waiting': {
     defersToOther: defersToChange,
     isTransient: true,
-    captionRole: ({ figures }) =>
-      'obstacle' in figures && figures.obstacle.is === 'tasks' ? 'by-recap' : 'beside-story',
+    captionRole: ({ figures }) => ('obstacle' in figures && figures.obstacle.is === 'tasks' ? 'background' : 'answer'),
+    yieldsTo: 'story',
   },
   'change-uncommitted': {
     hasExactStart: true,
-    captionRole: ({ figures }) =>
-      'state' in figures && figures.state === 'undecided' ? 'beside-recap' : 'beside-story',
+    captionRole: ({ figures }) => ('state' in figures && figures.state === 'undecided' ? 'remark' : 'answer'),
+    yieldsTo: 'story',
     outranksStory: answersCommand,
   },
-  'command-refused': { captionRole: 'as-answer', defersToOther: defersToChange },
-  'command-failed': { captionRole: 'as-symptom' },
-  'request-failed': { captionRole: roleOfFailedRequest },
+  'command-refused': { captionRole: 'answer', defersToOther: defersToChange },
+  'command-failed': { captionRole: 'answer', yieldsTo: 'problems' },
+  'request-failed': {
+    captionRole: 'answer',
+    yieldsTo: (finding, findings) => (isUsersOwnFailure(finding, findings) ? 'nothing' : 'problems'),
+  },
   'login-refused': {
-    captionRole: ({ figures }) => ('by' in figures && figures.by === 'user' ? 'as-answer' : 'for-recap'),
+    captionRole: ({ figures }) => ('by' in figures && figures.by === 'user' ? 'answer' : 'warning'),
   },
   // An unset variable may be why tasks fail. Any other difference only follows the change's summary.
   'stack-differs': {
-    captionRole: ({ figures }) => ('is' in figures && figures.is === 'unset' ? 'as-cause' : 'beside-recap'),
+    captionRole: ({ figures }) => ('is' in figures && figures.is === 'unset' ? 'warning' : 'remark'),
+    explainsFailingTasks: true,
   },
-  'long-wait': { captionRole: 'for-recap', outranksStory: explainsStory },
-  'setting-decided': { hasExactStart: true, captionRole: 'for-recap', outranksStory: explainsStory },
-  'name-as-image': { captionRole: 'as-cause' },
+  'long-wait': { captionRole: 'warning', outranksStory: explainsStory },
+  'setting-decided': { hasExactStart: true, captionRole: 'warning', outranksStory: explainsStory },
+  'name-as-image': { captionRole: 'warning', explainsFailingTasks: true },
 };
 
 export const TRAITS = Object.fromEntries(
   Object.entries(OVERRIDES).map(([code, overrides]) => [code, { ...DEFAULT_TRAITS, ...overrides }]),
 ) as Readonly<Record<FindingCode, Traits>>;
 
-export function captionRoleOf(finding: Finding, findings: readonly Finding[] = []): CaptionRole {
-  const { captionRole: role } = TRAITS[finding.code];
-  return typeof role === 'function' ? role(finding, findings) : role;
-}
+const derive = <Value extends string>(trait: Derived<Value>, finding: Finding, findings: readonly Finding[]): Value =>
+  typeof trait === 'function' ? trait(finding, findings) : trait;
+
+export const captionRoleOf = (finding: Finding, findings: readonly Finding[] = []): CaptionRole =>
+  derive(TRAITS[finding.code].captionRole, finding, findings);
+
+export const yieldsToOf = (finding: Finding, findings: readonly Finding[]): YieldsTo =>
+  derive(TRAITS[finding.code].yieldsTo, finding, findings);
 
 /**
  * Returns true if the swarm may be called recovered despite this finding. It needs its tasks and its data, but lost

@@ -88,7 +88,9 @@ export function hintFor({ code, subject }: Finding, findings: readonly Finding[]
   if (failure !== 'repeating' && failure !== 'final') return undefined;
   const concerns = ({ figures, subject: own }: Finding): boolean =>
     own.id === subject.id || ('services' in figures && figures.services.includes(subject.name));
-  return findings.find((note) => captionRoleOf(note) === 'as-cause' && concerns(note));
+  return findings.find(
+    (note) => TRAITS[note.code].explainsFailingTasks && captionRoleOf(note) === 'warning' && concerns(note),
+  );
 }
 
 /** The object whose page in the inspector explains the finding. */

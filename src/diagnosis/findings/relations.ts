@@ -4,9 +4,9 @@
  */
 
 import { listensElsewhere } from '../../protocol/connection-view.ts';
+import type { Micros } from '../../protocol/events.ts';
 import type { Finding } from '../../protocol/finding.ts';
-import { currentOf, type StoryView } from '../../protocol/story.ts';
-import type { CaptionRole } from './traits.ts';
+import { beginningOf, currentOf, type StoryView } from '../../protocol/story.ts';
 
 export function causeOf({ cause }: Finding, findings: readonly Finding[]): Finding | undefined {
   return cause && 'finding' in cause ? findings.find(({ id }) => id === cause.finding) : undefined;
@@ -75,9 +75,9 @@ export function defersWithCause(finding: Finding, findings: readonly Finding[]):
 export const blamesLoad = ({ id, figures }: Finding, { steps, findings }: StoryView): boolean =>
   'isOverloaded' in figures && steps.includes('task-fails') && findings.includes(id);
 
-/** The caption shows the user's failed request first, unless a problem of the cluster may be the reason. */
-export function roleOfFailedRequest({ code, figures }: Finding, [worst]: readonly Finding[]): CaptionRole {
-  if (code !== 'request-failed') return 'as-symptom';
+/** Returns true if the user's request has failed for a reason of its own, and not for the cluster's worst problem. */
+export function isUsersOwnFailure({ code, figures }: Finding, [worst]: readonly Finding[]): boolean {
+  if (code !== 'request-failed') return false;
   const { end } = figures;
   const isUsersMistake =
     end.is === 'refused'
@@ -86,7 +86,7 @@ export function roleOfFailedRequest({ code, figures }: Finding, [worst]: readonl
         ['name-outside', 'name-apart', 'default-bridge', 'loopback'].includes(end.is);
   const isWorstAboutOtherService =
     'service' in end && worst?.subject.kind === 'service' && worst.subject.name !== end.service;
-  return isUsersMistake || isWorstAboutOtherService ? 'as-answer' : 'as-symptom';
+  return isUsersMistake || isWorstAboutOtherService;
 }
 
 /** Returns true if the user's latest change waits or has failed. That interrupts any story, except at its votes. */
@@ -109,6 +109,10 @@ export function defersToChange({ code, figures }: Finding, findings: readonly Fi
   );
 }
 
-/** What a rollback has left in effect is the likeliest reason for its service's problem, and otherwise only a remark. */
-export const roleOfRollback = ({ figures }: Finding): CaptionRole =>
-  'isFailing' in figures ? 'as-cause' : 'beside-recap';
+/** Returns true if the finding arose during the story, and no command or fault has followed it. */
+export const aroseDuringStory = ({ isNew, since }: Finding, story: StoryView | null | undefined): boolean =>
+  isNew && story !== null && story !== undefined && since >= beginningOf(story);
+
+/** A note on the story's delay or failed requests cannot wait for the recap. Only the failure test's report ends it. */
+export const interruptsStory = (note: Finding, story: StoryView, reportAt: Micros = -1): boolean =>
+  aroseDuringStory(note, story) && !(story.phase.is === 'recap' && reportAt >= story.phase.endedAt);

@@ -2,6 +2,7 @@
  * Traits say how each kind of finding (a detected problem or note) is ranked and shown. The caption is the two lines of
  * text that explain the cluster. It usually shows a story, which is a change in progress, and then the story's recap.
  */
+import type { Micros } from '../../protocol/events.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import type { OutageKind } from '../../protocol/outage-span.ts';
 import type { StoryView } from '../../protocol/story.ts';
@@ -17,29 +18,23 @@ import type { StoryView } from '../../protocol/story.ts';
 export const HARMS = ['requested', 'worked-around', 'latent', 'update', 'tasks', 'requests', 'swarm'] as const;
 
 /**
- * A finding's part in the caption. The first eight values are for notes.
- * - `as-answer`: it explains the latest command's error, and comes before all else.
- * - `as-symptom`: the user's latest attempt has failed. A moving story or a problem may be the reason, and comes first.
- * - `as-cause`: if tasks of its service fail, it is the likeliest reason. Otherwise it takes the recap's place.
- * - `at-once`: it explains the story's delay or its failed requests, so it cannot wait for the recap.
- * - `for-recap`: it matters more than the recap, and takes its place.
- * - `beside-story`: its symptom follows the headline of a moving story. Otherwise it is an answer.
- * - `beside-recap`: its symptom follows the recap's headline.
- * - `by-recap`: every recap that leads to it says so itself, or a surprise does.
- * - `by-cause`: the words of its cause are shown in place of its own.
- * - `for-cause`: its words are shown in place of its cause's.
+ * How prominently the caption shows a note, from the most. Problems are ranked by their harm instead.
+ * - `answer`: it explains the user's latest command or request, and comes first.
+ * - `warning`: it is the headline once the change has ended, in place of the recap.
+ * - `remark`: it is the recap's second line, or the headline if there is no recap.
+ * - `background`: the recap already says it, so it is shown only when there is nothing else.
  */
-export type CaptionRole =
-  | 'as-answer'
-  | 'as-symptom'
-  | 'as-cause'
-  | 'at-once'
-  | 'for-recap'
-  | 'beside-story'
-  | 'beside-recap'
-  | 'by-recap'
-  | 'by-cause'
-  | 'for-cause';
+export type CaptionRole = 'answer' | 'warning' | 'remark' | 'background';
+
+/**
+ * An `answer` lets these come first, because they may be its reason.
+ * - `story`: a story in progress, whose second line it then is.
+ * - `problems`: a story in progress, and any problem.
+ */
+export type YieldsTo = 'nothing' | 'story' | 'problems';
+
+/** A trait's value, or a function that derives it from the finding and all current findings. */
+export type Derived<Value extends string> = Value | ((finding: Finding, findings: readonly Finding[]) => Value);
 
 /** How the rest of the program treats the findings of one code. */
 export interface Traits {
@@ -55,10 +50,19 @@ export interface Traits {
   harm: (typeof HARMS)[number];
   /** It comes and goes with each attempt. It affects the ranking only after a while, to keep the caption steady. */
   isTransient: boolean;
-  /** Its role in the caption, which may depend on the finding's data. */
-  captionRole: CaptionRole | ((finding: Finding, findings: readonly Finding[]) => CaptionRole);
-  /** Returns true if it is more informative than this story, and replaces it in the caption. */
-  outranksStory(finding: Finding, story: StoryView): boolean;
+  captionRole: Derived<CaptionRole>;
+  yieldsTo: Derived<YieldsTo>;
+  /** As a `warning`, it is also the likeliest reason why tasks of its service fail. */
+  explainsFailingTasks: boolean;
+  /** The caption shows the text of its cause in place of its own. */
+  showsItsCause: boolean;
+  /** The caption shows its text in place of its cause's. */
+  hidesItsCause: boolean;
+  /**
+   * Returns true if it is more informative than this story, and replaces it in the caption. `reportAt` is when the
+   * failure test reports, if one runs.
+   */
+  outranksStory(finding: Finding, story: StoryView, reportAt?: Micros): boolean;
   /** Returns true if the caption should show another of the findings instead. */
   defersToOther(finding: Finding, findings: readonly Finding[]): boolean;
   /** Its mark on the timeline, even while Swarm is handling it. With null, only a `problem` is marked. */
@@ -85,7 +89,11 @@ export const DEFAULT_TRAITS: Traits = {
   hasExactStart: false,
   harm: 'latent',
   isTransient: false,
-  captionRole: 'beside-recap',
+  captionRole: 'remark',
+  yieldsTo: 'nothing',
+  explainsFailingTasks: false,
+  showsItsCause: false,
+  hidesItsCause: false,
   outranksStory: () => false,
   defersToOther: () => false,
   outage: null,
