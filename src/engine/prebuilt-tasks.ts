@@ -191,6 +191,7 @@ function copyContainer({ container: original, idle }: Original, task: Task): Con
     files: {},
     unfinished: { stdout: '', stderr: '' },
     logs: idle ? original.logs.slice() : [],
+    execution: idle ? original.execution : undefined,
   };
 }
 
