@@ -57,7 +57,14 @@ async function bundle() {
   const { build } = await import('rolldown');
   const entries = Object.entries({ ...BUILT_IN, ...FROM_NPM, ...PARTS });
   /** @type {import('rolldown').BuildOptions} */
-  const shared = { cwd: root, write: false, logLevel: 'warn', checks: { eval: false, bundlerTimings: false } };
+  const shared = {
+    cwd: root,
+    write: false,
+    logLevel: 'warn',
+    checks: { eval: false, bundlerTimings: false },
+    // A bundle that lacks a package would stay in the cache after `npm install`.
+    onLog: (level, log, report) => report(log.code === 'UNRESOLVED_IMPORT' ? 'error' : level, log),
+  };
   // Programs print the names of classes and functions.
   const minify = { compress: { keepNames: { function: true, class: true } }, mangle: { keepNames: true } };
   const { output } = await build({
