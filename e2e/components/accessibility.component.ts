@@ -74,3 +74,20 @@ test("a phone's terminal and inspector", async ({ swarm, page }) => {
   await button(page, 'Expand the panel').click();
   await expectAccessible(swarm, 'inspector');
 });
+
+test('a change of theme reaches the buttons in the same frame as their background', async ({ swarm, page }) => {
+  await swarm.show();
+  await swarm.setTheme('dark');
+  const change = await page.evaluateHandle(() => ({
+    fading: new Promise((resolve) =>
+      new MutationObserver((_, observer) => {
+        observer.disconnect();
+        requestAnimationFrame(() =>
+          resolve(document.getAnimations().filter((one) => one instanceof CSSTransition).length),
+        );
+      }).observe(document.documentElement, { attributeFilter: ['data-theme'] }),
+    ),
+  }));
+  await page.emulateMedia({ colorScheme: 'light' });
+  expect(await change.evaluate(({ fading }) => fading)).toBe(0);
+});

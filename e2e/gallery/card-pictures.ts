@@ -47,7 +47,6 @@ for (const [name, card] of Object.entries(CARDS))
         await swarm.page.emulateMedia({ colorScheme });
         await expect(swarm.page.locator('html')).toHaveAttribute('data-theme', colorScheme);
         await swarm.painted();
-        await swarm.page.waitForFunction(() => !document.getAnimations().some((one) => one instanceof CSSTransition));
         const [path, bytes] = [`src/content/pictures/${name}.${colorScheme}.webp`, await photograph(swarm, card)];
         writeFileSync(path, bytes);
         console.log(`${path}: ${bytes.length} bytes`);

@@ -1,5 +1,6 @@
 /** The accessibility check that specs share. */
 import axe from 'axe-core';
+import { endCssTransitions } from '../../src/ui/state/css-transitions.ts';
 import type { SwarmPage } from './swarm-page.ts';
 
 /** Lists axe's findings, for the whole page or for the selector `part`. */
@@ -11,6 +12,7 @@ export async function axeFindings(
   // Loading axe costs more than a check, so it stays in the page.
   for (const frame of page.frames())
     if (!(await frame.evaluate(() => 'axe' in window))) await frame.evaluate(axe.source);
+  await page.evaluate(endCssTransitions);
   return page.evaluate(
     async ([selector, wanted]) => {
       // The dark theme differs from the light one only in its colours.

@@ -2,6 +2,7 @@
 
 import type { Theme } from '../look/palette.ts';
 import { useCluster } from './cluster-store.ts';
+import { endCssTransitions } from './css-transitions.ts';
 import { readSetting, useSettings, writeSetting } from './settings.ts';
 
 const STORAGE_KEY = 'swarmscope.theme';
@@ -22,7 +23,10 @@ export function startTheme(): void {
   apply(preferredTheme());
   system.addEventListener('change', () => apply(preferredTheme()));
   useCluster.subscribe((state, before) => {
-    if (state.theme !== before.theme) document.documentElement.dataset.theme = state.theme;
+    if (state.theme === before.theme) return;
+    document.documentElement.dataset.theme = state.theme;
+    // Buttons would fade from their old colours on the new background.
+    endCssTransitions();
   });
 }
 

@@ -2,6 +2,7 @@
 
 import { flushSync } from 'react-dom';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
+import { endCssTransitions } from '../../state/css-transitions.ts';
 import { nextFrame, waitForClusterState } from '../../state/first-paint.ts';
 import { fontsOrFallback } from '../../state/fonts.ts';
 import { flushThrottled } from '../../state/throttle.ts';
@@ -17,8 +18,7 @@ export async function untilRendered(): Promise<void> {
     tickNow();
     flushThrottled();
   });
-  // The stage's width changes gradually when a panel opens or closes.
-  for (const narrowing of document.getElementById('stage')?.getAnimations() ?? []) narrowing.finish();
+  endCssTransitions();
   finishTransitions();
   await nextFrame();
 }
