@@ -59,7 +59,7 @@ import { sharedEndpointsOf } from './prebuilt-gossip.ts';
 import { complete, type Progress } from './progress.ts';
 import { countMove, finishMove } from './raft-moves.ts';
 import { referenceManager, shownManager } from './reference-manager.ts';
-import type { Image } from './runtime/container.ts';
+import type { Container, Image } from './runtime/container.ts';
 import { DataLedger, type DataLedgerState } from './runtime/data-ledger.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialOutsideTrees, OutsideStorage, type OutsideTrees } from './runtime/outside-storage.ts';
@@ -572,6 +572,14 @@ export class Cluster {
     const runtime = this.machine(host)?.runtime;
     const container = runtime?.state.containers.get(id);
     return container && runtime?.images.ofContainer(container);
+  }
+
+  /** Returns the containers whose processes exist. */
+  liveContainers(): Container[] {
+    const powered = this.machines.filter(({ hardwareState }) => hardwareState.power);
+    return powered.flatMap(({ runtime }) =>
+      [...runtime.state.containers.values()].filter(({ processes }) => processes.length > 0),
+    );
   }
 
   listeningPorts(): Map<string, number[]> {

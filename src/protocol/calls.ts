@@ -3,6 +3,7 @@
  * fields, which also give their types, and the type of its answer. `worker/session/session.ts` answers them.
  * The page imports only types from here.
  */
+
 import * as v from 'valibot';
 import type { ApiRequest, ApiResponse } from './api.ts';
 import type { AutosaveSummary, SavedBookmark, SavedFile } from './autosave.ts';
@@ -33,6 +34,7 @@ import {
 } from './call-fields.ts';
 import type { ChallengeRecording, ChallengeReplay } from './challenge.ts';
 import { type Checklist, PROMISES, type Remedies } from './checklist.ts';
+import type { FileInside } from './code-lines.ts';
 import type { DebugInfo } from './debug-info.ts';
 import type { EditorAnswer, EditorQuestion, TextQuestion } from './editor.ts';
 import type { Micros, TraceEvent } from './events.ts';
@@ -263,6 +265,8 @@ export const CALLS = {
   /** The settings of the shown simulation. */
   inventory: call({}).answers<{ inventory: Inventory }>(),
   'debug-info': call({ host: text, container: text }).answers<DebugInfo>(),
+  /** Looks into the programs that run a file with this text, at the moment shown. */
+  'file-inside': call({ name: text, text, withVariables: flag }).answers<FileInside>(),
   /** The time and event count of the snapshot, without its rows. */
   moment: call({}).answers<Pick<Snapshot, 'now' | 'eventCount'> & Pick<TimeState, 'storyMs'>>(),
   advance: call({ seconds: v.pipe(v.number(), v.minValue(0)) }).answers<{ result: AdvanceResult }>(),

@@ -5,6 +5,7 @@
  * `ambient` load is the cluster's background clients, which are called visitors when they use the app as people do.
  */
 
+import type { RequestLines } from './code-lines.ts';
 import type { ConnectionView, ContainerRefusal, HopEnd, RequestTraceView } from './connection-view.ts';
 import type { EventId, Micros } from './events.ts';
 import type { DropDetail, HopRule } from './hop-rules.ts';
@@ -137,6 +138,8 @@ export interface FlowView {
   readonly serverError?: number;
   /** A visitor did not get the expected page, although the status is below 500. */
   readonly isBadAnswer?: true;
+  /** Where the server's own code was with the latest request. */
+  readonly lines?: RequestLines;
 }
 
 /** Where one finished request began, entered the cluster and ended. */
@@ -187,7 +190,12 @@ export interface FailedRequest {
   readonly drop: { readonly machine: string; readonly reason: DropReason; readonly detail: DropDetail | null } | null;
   readonly refusal: ContainerRefusal | null;
   /** The container that received it, and the last lines that it logged meanwhile. */
-  readonly server: { readonly machine: string; readonly name: string; readonly log: readonly string[] } | null;
+  readonly server: {
+    readonly machine: string;
+    readonly name: string;
+    readonly log: readonly string[];
+    readonly lines?: RequestLines;
+  } | null;
   /** The innermost request that failed while the server handled this one. */
   readonly call: FailedRequest | null;
   /** If `server` is a proxy that passed on an answer: each container on the way, from it to the one that answered. */

@@ -2,6 +2,7 @@
  * The data for following one request through the cluster as an animation (its story): the exchanges that it led to, and
  * the steps in which they are shown.
  */
+import type { CodeLine } from './code-lines.ts';
 import type { HopEnd, RequestHop } from './connection-view.ts';
 import type { Micros, ObjectRef } from './events.ts';
 import type { CallFailure, TlsHello } from './network-call.ts';
@@ -106,6 +107,8 @@ export interface Exchange {
     readonly received: PacketHeader;
     readonly network: string | null;
   } | null;
+  /** The line of the caller's own code that has made it. The server's lines are in `flow`. */
+  readonly calledFrom?: CodeLine;
   /** If a proxy has passed the request on: the part of its configuration that chose the target. */
   readonly rule?: string;
   readonly handshake?: Handshake;

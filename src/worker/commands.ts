@@ -8,6 +8,7 @@ import { toolsCode } from '../shell/tools/lazy-tools.ts';
 
 export { CommandRunner } from '../sandbox/commands/command-runner.ts';
 export { debugInfo } from '../sandbox/commands/debug-info.ts';
+export { fileInside } from '../sandbox/commands/file-inside.ts';
 export { makeFit } from '../sandbox/what-if/make-fit.ts';
 export { previewCommand } from '../sandbox/what-if/preview.ts';
 export { Buttons } from './terminals/buttons.ts';

@@ -73,6 +73,8 @@ function socketsOf(
   return {
     respond: (connection, response) => fabric.respond(connection, response),
     reportLogin: (connection, refusal) => fabric.reportLogin(connection, refusal),
+    reportLines: (connection, lines) => fabric.reportLines(connection, lines),
+    reportCaller: (connection, line) => fabric.reportCaller(connection, line),
     push: (connection, body) => fabric.push(connection, body),
     write: (connection, bytes, summary = '') => fabric.write(connection, bytes, summary),
     end: (connection) => fabric.end(connection),

@@ -249,6 +249,8 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
     },
     respond: sockets.respond,
     reportLogin: sockets.reportLogin,
+    reportLines: sockets.reportLines,
+    reportCaller: sockets.reportCaller,
     push: sockets.push,
     write: sockets.write,
     end: (connection) => {

@@ -4,6 +4,7 @@
  * check runs one. A stand-in is the generic program that plays a server which is not simulated.
  */
 
+import type { CodeState } from '../../protocol/code-lines.ts';
 import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Dependencies } from '../../protocol/dependencies.ts';
 import type { EarlierRules } from '../../protocol/earlier-rules.ts';
@@ -185,6 +186,8 @@ export interface Program<State = unknown> {
   holds?(state: State): HeldData | undefined;
   /** Counts its records for the comparison with the next task of its slot, without changing anything. */
   records?(state: State): ServerRecords | undefined;
+  /** Looks into the user's code if it has loaded one of these texts, without changing anything. Variables cost a copy. */
+  codeState?(state: State, digests: readonly number[], withVariables: boolean): CodeState | undefined;
   /** Returns the file that it has locked. */
   locks?(state: State): string | undefined;
   /** Returns how long its configuration keeps an idle HTTP connection, if it says so. */

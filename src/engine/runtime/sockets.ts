@@ -5,6 +5,7 @@
  */
 
 import type { Bytes } from '../../lib/bytes.ts';
+import type { CodeLine, RequestLines } from '../../protocol/code-lines.ts';
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { DropDetail } from '../../protocol/hop-rules.ts';
 import type { LoginMismatch } from '../../protocol/mismatch.ts';
@@ -167,6 +168,10 @@ export interface Sockets {
   respond(connection: number, response: AppResponse): void;
   /** Reports that a client's login was refused, or with null, accepted. Only the captions depend on it. */
   reportLogin?(connection: number, refusal: LoginRefusal | null): void;
+  /** Reports where the user's code is with a client's request. It changes no event. */
+  reportLines?(connection: number, lines: RequestLines): void;
+  /** Reports which line makes the calls on a connection that the program has opened. It changes no event. */
+  reportCaller?(connection: number, line: CodeLine | null): void;
   /** Pushes data on a held connection. The client receives it in `chunk`. */
   push(connection: number, body: string): void;
   /**

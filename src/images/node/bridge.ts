@@ -8,6 +8,7 @@
  */
 
 import type { Bytes } from '../../lib/bytes.ts';
+import type { CodeLine, RequestLines } from '../../protocol/code-lines.ts';
 import type { CallAnswer, CallEnd, CallFailure, CallRequest } from '../../protocol/network-call.ts';
 
 /** `globalThis.native`. */
@@ -28,6 +29,12 @@ export interface Native {
   bcrypt(password: string, salt: string): string;
   /** Takes `TranspileSettings` as JSON, and returns `Transpiled` as JSON. Every line keeps its number. */
   transpile(settings: string, source: string): string;
+  /** Takes `InstrumentSettings` as JSON, and returns `Instrumented` as JSON. */
+  instrument(settings: string, source: string): string;
+  /** Runs a function whose instructions take no time. It must call none of the program's code. */
+  unmetered<Result>(work: () => Result): Result;
+  /** Returns QuickJS's class of an object, such as `Object`, `Map` or `Proxy`, without touching it. */
+  classOf(value: object): string;
   /** Runs promise jobs until none is left, or one throws. Nothing else runs them, so the guest owns the event loop. */
   runJobs(): void;
   /** Inspects a promise without handling it. */
@@ -61,6 +68,22 @@ export interface TranspileSettings {
 
 export type Transpiled = { code: string } | { error: string };
 
+export interface InstrumentSettings {
+  /** The probes name a line by its number plus this one. */
+  firstSite: number;
+  isModule: boolean;
+}
+
+export interface Instrumented {
+  code: string;
+  digest: number;
+  /**
+   * By line, how much has been inserted before which column of the source, and the column that a position within it stands
+   * for. Like QuickJS, it counts bytes from 1.
+   */
+  shifts: Record<number, [column: number, length: number, within: number][]>;
+}
+
 /** `globalThis.guest`. These are called without `this`. */
 export interface Guest {
   /** Handles a `GuestEvent`, given as JSON, with all ticks and jobs that follow. An escaping error counts as our fault. */
@@ -71,6 +94,8 @@ export interface Guest {
   resolveModule(importer: string, specifier: string): string;
   /** Returns the source of an ES module. It is asked once for each name. */
   loadModule(name: string): string;
+  /** Returns the program's `Variable[]` as JSON. It makes no call, but changes the memory, so ask a copy. */
+  describeVariables(): string;
   /** Called when a promise is rejected without a handler, and again with `isHandled` if it gets one. */
   rejected(promise: Promise<unknown>, reason: unknown, isHandled: boolean): void;
 }
@@ -128,6 +153,8 @@ export interface HostCalls {
   exit(code: number): void;
   /** Notes in the log that we lack something, such as `fs.watch`, and that it is not the user's error. Once for each. */
   gap(what: string): void;
+  /** Says that one of the user's files is loaded, by `Instrumented.digest`. It only observes. */
+  reportFile(digest: number): void;
   /** Says whether the program has a listener for a signal, such as `SIGTERM`, or for `stdin`. The host does the rest. */
   listens(name: string, isListening: boolean): void;
   /** Delivers `wake` after this time, at least 1 ms. It cannot be cancelled, so ask only for the earliest timer. */
@@ -172,6 +199,8 @@ export interface HostCalls {
   respond(connection: number, reply: Reply): void;
   /** Sends bytes to the client of a `request`, at any time. Each `request` needs one such call, be it without bytes. */
   writeBack(connection: number, bytes: Bytes): void;
+  /** Says where the user's code is with a `request`. It only observes. */
+  reportLines(connection: number, lines: RequestLines): void;
   /** Drops the connection of a `request`. */
   hangUp(connection: number): void;
 
@@ -195,6 +224,8 @@ export interface HostCalls {
   keepAlive(id: number, side: 'client' | 'server', probes: ProbeSettings | null): void;
   /** Ends or aborts a connection. Nothing more comes for it. */
   close(id: number): void;
+  /** Says which line makes the calls on a connection, from its opening or its next message on. It only observes. */
+  reportCaller(id: number, line: CodeLine | null): void;
   /** Resolves a name. One `resolved` follows. */
   lookUp(id: number, name: string): void;
 }

@@ -15,12 +15,14 @@ const sizeOf = ({ body }: Message): number => 200 + body.length;
 
 /** Returns true if the simulator cannot afford this effect. */
 export function isOverloaded({ opened, unsent }: Run, [name]: Effect): boolean {
+  if (name === 'reportLines' || name === 'reportCaller') return false;
   return name === 'connect' ? Object.keys(opened).length >= MOST_OPEN : unsent > MOST_UNSENT_BYTES;
 }
 
-export function forgetClient({ served, awaited }: Run, connection: number): void {
+export function forgetClient({ served, awaited, lines }: Run, connection: number): void {
   delete served[connection];
   delete awaited[connection];
+  delete lines[connection];
 }
 
 export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effect, ['exit', number]>): void {
@@ -31,8 +33,15 @@ export function carryOut(context: ProgramContext, run: Run, effect: Exclude<Effe
   switch (effect[0]) {
     case 'respond':
       if (id in run.served) sockets.respond(id, effect[2]);
+      delete run.lines[id];
       if (!run.served[id]) forgetClient(run, id);
       return;
+    case 'reportLines':
+      if (!(id in run.served)) return;
+      run.lines[id] = { ...effect[2], since: run.lines[id]?.since ?? context.now };
+      return sockets.reportLines?.(id, effect[2]);
+    case 'reportCaller':
+      return own && sockets.reportCaller?.(own.connection, effect[2]);
     case 'writeBack':
       if (id in run.served) writeBack(context, run, id, effect[2]);
       if (effect[2] !== '' && !run.served[id]) forgetClient(run, id);

@@ -1,4 +1,5 @@
 import type { Bytes } from '../../lib/bytes.ts';
+import type { OpenRequestLines } from '../../protocol/code-lines.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { GuestEvent, HostCalls, Message } from './bridge.ts';
 import type { Plan } from './command-line.ts';
@@ -7,6 +8,8 @@ import type { Memory } from './machine/machine-pool.ts';
 type Noticed =
   | 'respond'
   | 'writeBack'
+  | 'reportLines'
+  | 'reportCaller'
   | 'hangUp'
   | 'connect'
   | 'send'
@@ -54,6 +57,10 @@ export interface Run {
   served: Record<number, boolean>;
   /** Those of them that are no streams, by the protocol in which their client expects a socket's bytes. */
   awaited: Record<number, Message['protocol']>;
+  /** Where the user's code is with each request that it has not answered, by connection. */
+  lines: Record<number, OpenRequestLines>;
+  /** Identify the user's files that it has loaded. */
+  digests: number[];
   /** Its own connections, by the guest's ID. */
   opened: Record<number, Opened>;
   /** The bytes in those queues. */
@@ -78,6 +85,8 @@ export const newRun = (prefix: string, memory: Memory): Run => ({
     socketPorts: [],
     served: {},
     awaited: {},
+    lines: {},
+    digests: [],
     opened: {},
   },
   ...{ drainsAt: { stdout: 0, stderr: 0 }, stored: 0, unsent: 0 },

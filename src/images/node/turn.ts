@@ -182,6 +182,11 @@ export class Turn {
       awaitDrain: (...args) => effect(['awaitDrain', ...args]),
       end: (...args) => effect(['end', ...args]),
       keepAlive: (...args) => effect(['keepAlive', ...args]),
+      reportFile(digest) {
+        if (!run.digests.includes(digest)) run.digests.push(digest);
+      },
+      reportLines: (...args) => effect(['reportLines', ...args], 0),
+      reportCaller: (...args) => effect(['reportCaller', ...args], 0),
       hangUp: (...args) => effect(['hangUp', ...args]),
       connect: (...args) => effect(['connect', ...args], INSTRUCTIONS.connect),
       send: (...args) => effect(['send', ...args]),

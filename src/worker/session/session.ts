@@ -392,6 +392,10 @@ export class Session {
       const { debugInfo } = await this.#platform.loadCommands();
       return debugInfo(this.#loaded.travel.shown, host, container);
     },
+    'file-inside': async (file) => {
+      const { fileInside } = await this.#platform.loadCommands();
+      return fileInside(this.#loaded.travel.shown, file);
+    },
     'make-fit': async ({ task, machine }) => {
       const loaded = this.#loaded;
       const { makeFit } = await this.#platform.loadCommands();

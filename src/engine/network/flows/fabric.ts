@@ -16,6 +16,7 @@
 
 import { memoized } from '../../../lib/memoized.ts';
 import { isIpv4 } from '../../../lib/subnets.ts';
+import type { CodeLine, RequestLines } from '../../../protocol/code-lines.ts';
 import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
@@ -210,6 +211,8 @@ export class Fabric {
       answeredBy: null,
       serverError: null,
       isBadAnswer: false,
+      lines: null,
+      calledFrom: null,
       timeout,
       timer: kernel.schedule(timeout, 'flow.timeout', 'world', id),
       remote: null,
@@ -260,6 +263,7 @@ export class Fabric {
     flow.upstream = null;
     flow.serves = this.serving;
     flow.hadCost = false;
+    flow.lines = null;
     // An error in an earlier answer says nothing about this request.
     if (payload.keepAlive) flow.serverError = null;
     if (payload.keepAlive && flow.origin.kind !== 'container') this.traces.opened(flow, payload, this.kernel.now);
@@ -367,6 +371,21 @@ export class Fabric {
     const { state } = this;
     const flow = (refusal || state.refusedLogins) && state.flows.get(id);
     if (flow) state.refusedLogins = withLogin(state.refusedLogins, flow, refusal, this.now, this.host);
+  }
+
+  reportLines(id: number, lines: RequestLines): void {
+    const flow = this.state.flows.get(id);
+    if (!flow) return;
+    flow.lines = lines;
+    this.traces.tap?.served(id, lines);
+  }
+
+  reportCaller(id: number, line: CodeLine | null): void {
+    const flow = this.state.flows.get(id);
+    if (!flow) return;
+    flow.calledFrom = line;
+    // A connection can be named only after its first request has begun.
+    if (line && flow.connectedAfter === null) this.traces.tap?.calledFrom(id, line);
   }
 
   /** Continues the handling of a flow's message, which has waited for the CPU. */

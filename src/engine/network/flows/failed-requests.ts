@@ -38,7 +38,7 @@ export function noteOutcome(
     if (isOwn) failed.failedRequest = undefined;
     return;
   }
-  const { event, origin, target, server, dropped, askedAt } = flow;
+  const { event, origin, target, server, dropped, askedAt, lines } = flow;
   const container = server && hosts.container(server.machine, server.container);
   const log = endOfLog(container?.logs ?? [], LOG_LINES).flatMap((line) => (line.at >= askedAt ? line.text : []));
   const { failedCall: call } = failed;
@@ -58,7 +58,7 @@ export function noteOutcome(
         ? { machine: dropped.machine, reason: dropped.reason, detail: dropped.detailCode ?? null }
         : null,
     refusal: (!result.ok && flow.refusal) || null,
-    server: container ? { machine: server.machine, name: container.config.name, log } : null,
+    server: container ? { machine: server.machine, name: container.config.name, log, ...(lines && { lines }) } : null,
     call: isServersCall ? (call.call ?? call) : null,
     ...(relay && { relay }),
   };

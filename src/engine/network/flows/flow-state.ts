@@ -4,6 +4,7 @@
  * later packets follow. A `room` is a stage within a machine, such as IPVS.
  */
 
+import type { CodeLine, RequestLines } from '../../../protocol/code-lines.ts';
 import type { ContainerRefusal, HopEnd } from '../../../protocol/connection-view.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { HopRule } from '../../../protocol/hop-rules.ts';
@@ -188,6 +189,10 @@ export interface Flow {
   serverError: number | null;
   /** A visitor did not get the expected page, although the status is below 500. */
   isBadAnswer: boolean;
+  /** Where the server's own code is with the current request. */
+  lines: RequestLines | null;
+  /** The line of the client's own code that makes its calls. */
+  calledFrom: CodeLine | null;
   /** The container whose queue it last found full. */
   turnedAwayBy?: { machine: string; container: string };
   readonly timeout: Micros;

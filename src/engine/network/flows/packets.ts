@@ -82,7 +82,7 @@ export function replyPacket({ protocol, src, srcPort, dst, dstPort }: Packet): P
 export const EMPTY_HEADER: PacketHeader = { protocol: 'tcp', src: '', dst: '' };
 
 export function viewOf(
-  { id, origin, target, within, openedAt, state, hops, serverError, isBadAnswer }: Flow,
+  { id, origin, target, within, openedAt, state, hops, serverError, isBadAnswer, lines }: Flow,
   outcome: string,
 ): FlowView {
   return {
@@ -96,5 +96,6 @@ export function viewOf(
     outcome,
     ...(serverError && { serverError }),
     ...(isBadAnswer && { isBadAnswer }),
+    ...(lines && { lines }),
   };
 }

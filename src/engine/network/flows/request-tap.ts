@@ -7,6 +7,7 @@
  * `delivered` and `ended` as each proceeds.
  */
 
+import type { CodeLine, RequestLines } from '../../../protocol/code-lines.ts';
 import type { RequestHop } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { FlowOrigin, FlowView, Hop } from '../../../protocol/network-view.ts';
@@ -100,6 +101,7 @@ export class RequestTap {
         hops: lookup.map((hop) => ({ ...hop, ...this.instant() })),
       },
       reused: this.connectionOf(flow),
+      ...(flow.calledFrom && { calledFrom: flow.calledFrom }),
       ...(flow.rule && { rule: flow.rule }),
       began,
       delivered: null,
@@ -113,6 +115,14 @@ export class RequestTap {
 
   delivered(flow: Flow): void {
     this.update(flow.id, () => ({ server: this.serverOf(flow), delivered: this.instant() }));
+  }
+
+  calledFrom(flow: number, calledFrom: CodeLine): void {
+    this.update(flow, () => ({ calledFrom }));
+  }
+
+  served(id: number, lines: RequestLines): void {
+    this.update(id, ({ flow }) => ({ flow: { ...flow, lines } }));
   }
 
   /** Records how long the request waited for the CPU and used it. `isDone` is false if it timed out first. */

@@ -5,6 +5,7 @@ import type { ConnectSettings, Message, ProbeSettings, Reply } from '../bridge.t
 import { systemError } from './core/errors.ts';
 import { call, handlers } from './core/host.ts';
 import { Handle } from './core/loop.ts';
+import { Caller } from './core/request-lines.ts';
 
 export interface ConnectionListener {
   /** One for each message, in order. */
@@ -60,6 +61,7 @@ export function newId(): number {
 /** It keeps the process alive until it ends, or until `unref`. Without `hold`, it ends with its first answer. */
 export class Connection extends Handle {
   readonly #id = newId();
+  readonly #caller = new Caller(this.#id);
   readonly #host: string;
   readonly #port: number;
   readonly #isHeld: boolean;
@@ -80,17 +82,22 @@ export class Connection extends Handle {
     this.#isHeld = settings.hold === true;
     this.#listener = listener;
     call('connect', this.#id, host, port, asMessage(first), settings);
+    this.#caller.report();
     open.set(this.#id, this.setOpen(true));
   }
 
   /** On a held connection, at any time. */
   send(message: Message | string): void {
-    if (open.has(this.#id)) call('send', this.#id, asMessage(message));
+    if (!open.has(this.#id)) return;
+    this.#caller.report();
+    call('send', this.#id, asMessage(message));
   }
 
   /** On a stream. */
   write(bytes: string): void {
-    if (open.has(this.#id)) call('writeOut', this.#id, bytes);
+    if (!open.has(this.#id)) return;
+    this.#caller.report();
+    call('writeOut', this.#id, bytes);
   }
 
   /** On a stream, after a write. */

@@ -8,10 +8,12 @@ import { loadModule, resolveModule } from './loader/es-modules.ts';
 import { findPackage } from './loader/packages.ts';
 import { getBuiltinModule, loadProvided } from './loader/resolve.ts';
 import './loader/start.ts';
+import './core/probes.ts';
+import { describeVariables } from './core/variables.ts';
 
 Object.assign(process, { getBuiltinModule });
 
 const preload = (specifier: string): void => void loadProvided(findPackage(specifier, '/', 'require')!);
 
-const guest: Guest = { deliver, preload, rejected, resolveModule, loadModule };
+const guest: Guest = { deliver, preload, rejected, resolveModule, loadModule, describeVariables };
 Object.assign(globalThis, { guest });

@@ -23,6 +23,9 @@ const message = v.object({
 const settings = v.object({ hold: v.optional(flag), timeoutMs: v.optional(delay), tls: v.optional(flag) });
 const probing = v.optional(v.pipe(v.number(), v.maxValue(2 ** 31)));
 const probes = v.object({ idle: probing, interval: probing, count: probing });
+const place = { file: text, line: whole, digest: whole };
+const line = v.exactOptional(v.object(place));
+const threw = v.exactOptional(v.object({ ...place, error: text }));
 const none = v.tuple([]);
 
 const ARGUMENTS: { [Name in keyof HostCalls]: v.GenericSchema<unknown, Parameters<HostCalls[Name]>> } = {
@@ -50,6 +53,9 @@ const ARGUMENTS: { [Name in keyof HostCalls]: v.GenericSchema<unknown, Parameter
   readBytes: v.tuple([port]),
   respond: v.tuple([whole, v.object({ status: upTo(999), ...content })]),
   writeBack: v.tuple([whole, bytes]),
+  reportFile: v.tuple([whole]),
+  reportLines: v.tuple([whole, v.object({ waits: line, last: line, threw, answered: line })]),
+  reportCaller: v.tuple([whole, v.nullable(v.object(place))]),
   hangUp: v.tuple([whole]),
   connect: v.tuple([whole, text, port, message, settings]),
   send: v.tuple([whole, message]),

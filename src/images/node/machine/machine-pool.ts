@@ -2,6 +2,7 @@
  * Lends machines to processes. A process's state has only its pages. While a machine holds its memory, `pages` is a getter,
  * so that only a checkpoint or the loss of the machine pays for the copy. Which machine runs a process changes no result.
  */
+import type { Variable } from '../../../protocol/code-lines.ts';
 import type { GuestBundle } from '../bridge.ts';
 import { Machine, type Prepared } from './machine.ts';
 import { PAGE_BYTES, type Pages } from './pages.ts';
@@ -24,6 +25,7 @@ export class MachinePool {
   /** The one that was used last comes last. */
   private readonly lent = new Map<Memory, Machine>();
   private readonly beginnings = new Map<string, Pages>();
+  private readonly described = new WeakMap<Pages, readonly Variable[]>();
   private spares: Machine[] = [];
   private saved: Pages[] = [];
 
@@ -60,15 +62,31 @@ export class MachinePool {
     Object.defineProperty(memory, 'pages', { value: [] });
   }
 
+  /** Reads a copy of the memory, so the process notices nothing. */
+  variablesIn({ pages }: Memory): readonly Variable[] {
+    let variables = this.described.get(pages);
+    if (!variables) {
+      const machine = this.spareWith(pages);
+      this.described.set(pages, (variables = machine.describeVariables()));
+      this.keep(machine);
+    }
+    return variables;
+  }
+
   private lend(memory: Memory): Machine {
     const { pages } = memory;
     this.makeRoom();
+    const machine = this.spareWith(pages);
+    Object.defineProperty(memory, 'pages', { get: () => this.save(machine) });
+    return machine;
+  }
+
+  private spareWith(pages: Pages): Machine {
     // A memory cannot shrink, and its size affects the program.
     const fitting = this.spares.filter(({ memoryBytes }) => memoryBytes <= pages.length * PAGE_BYTES);
     const machine = fitting.sort((a, b) => b.memoryBytes - a.memoryBytes)[0] ?? new Machine(this.prepared);
     this.spares = this.spares.filter((spare) => spare !== machine);
     machine.load(pages);
-    Object.defineProperty(memory, 'pages', { get: () => this.save(machine) });
     return machine;
   }
 

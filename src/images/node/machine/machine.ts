@@ -1,9 +1,13 @@
 /** A QuickJS with the guest in it: provides `Native`, delivers events, and limits what one event may cost. */
+
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
+import { memoized } from '../../../lib/memoized.ts';
+import type { Variable } from '../../../protocol/code-lines.ts';
 import type { GuestBundle, GuestEvent, HostCalls } from '../bridge.ts';
 import { checkedArguments } from './call-arguments.ts';
 import { bcrypt, deriveKey } from './derive-key.ts';
+import { instrument } from './instrument.ts';
 import { PAGE_BYTES, type Pages, pagesOf, writePages } from './pages.ts';
 import { QuickJs, type Value } from './quickjs.ts';
 import { Standstill } from './standstill.ts';
@@ -43,11 +47,20 @@ const NATIVE = [
   'deriveKey',
   'bcrypt',
   'transpile',
+  'instrument',
+  'unmetered',
+  'classOf',
   'runJobs',
   'promiseState',
   'promiseResult',
 ];
-const ENTRIES = ['deliver', 'preload', 'resolveModule', 'loadModule', 'rejected'] as const;
+const ENTRIES = ['deliver', 'preload', 'resolveModule', 'loadModule', 'describeVariables', 'rejected'] as const;
+
+/** Takes the settings, a line break and the source. Replicas load the same files. */
+const instrumented = memoized((text) => {
+  const end = text.indexOf('\n');
+  return JSON.stringify(instrument(JSON.parse(text.slice(0, end)), text.slice(end + 1)));
+});
 
 /** These unwind QuickJS. */
 class Exited extends Error {}
@@ -119,7 +132,7 @@ export class Machine {
       if (!Object.hasOwn(library, name)) throw new Error(`the guest has no script ${name}`);
       return bytecodes.get(name) ?? compile(library[name]!, name);
     };
-    const entries = { deliver: 0, preload: 0, resolveModule: 0, loadModule: 0, rejected: 0 };
+    const entries = { deliver: 0, preload: 0, resolveModule: 0, loadModule: 0, describeVariables: 0, rejected: 0 };
     const machine = new Machine({ pages: [], entries, bytecodeOf });
     const js = machine.initialize();
     const [global, native] = [js.exports.qjs_get_global(), js.exports.qjs_new_object()];
@@ -249,8 +262,20 @@ export class Machine {
     }
   }
 
+  /** Spoils the memory, which must be a copy. Throws if the guest fails. */
+  describeVariables(): Variable[] {
+    const { js } = this;
+    this.host = null;
+    this.hasChanged = true;
+    js.exports.fuel.value = MOST_INSTRUCTIONS;
+    js.exports.qjs_set_memory_limit(2 * MOST_HEAP_BYTES);
+    const json = this.ask('describeVariables');
+    if (json === null) throw new Error(js.takeException().text);
+    return JSON.parse(json);
+  }
+
   /** Calls a function of the guest with texts. Returns null if it throws. */
-  private ask(entry: 'preload' | 'resolveModule' | 'loadModule', ...texts: string[]): string | null {
+  private ask(entry: Exclude<(typeof ENTRIES)[number], 'deliver' | 'rejected'>, ...texts: string[]): string | null {
     const { js } = this;
     const args = texts.map((text) => js.newString(text));
     if (args.includes(0)) return null;
@@ -265,6 +290,7 @@ export class Machine {
   private native(name: string, [first = 0, second = 0]: Value[]): Value {
     const { js } = this;
     const { exports } = js;
+    if (name === 'unmetered') return this.unmetered(first);
     this.charge(INSTRUCTIONS.call);
     const afford = (instructions: number): boolean => {
       this.charge(instructions);
@@ -294,6 +320,10 @@ export class Machine {
         this.charge(INSTRUCTIONS.transpiled * source.length);
         return js.newString(JSON.stringify(transpile(js.textOf(first), source)));
       }
+      case 'instrument':
+        return js.newString(instrumented(`${js.textOf(first)}\n${js.textOf(second)}`));
+      case 'classOf':
+        return exports.qjs_is_proxy(first) ? js.newString('Proxy') : exports.qjs_get_class_name(first);
       case 'promiseState':
         return js.newString(['pending', 'fulfilled', 'rejected'][exports.qjs_promise_state(first)] ?? 'pending');
       case 'promiseResult':
@@ -301,6 +331,15 @@ export class Machine {
       default:
         return this.runJobs();
     }
+  }
+
+  private unmetered(work: Value): Value {
+    const { fuel } = this.js.exports;
+    const [left, hostCalls] = [fuel.value, this.hostCalls];
+    const result = this.js.call(work);
+    fuel.value = left;
+    this.hostCalls = hostCalls;
+    return result;
   }
 
   private runJobs(): Value {

@@ -24,9 +24,9 @@ type Exports = Record<
   | `qjs_${'init' | 'eval' | 'compile' | 'eval_bytecode' | 'call' | 'throw' | 'execute_pending_job'}`
   | `qjs_${'free_value' | 'free_cstring' | 'dup_value' | 'promise_state' | 'promise_result' | 'run_gc'}`
   | `qjs_new_${'string' | 'number' | 'object' | 'host_function' | 'uint8_array'}`
-  | `qjs_get_${'global' | 'undefined' | 'true' | 'false' | 'exception' | 'string_len' | 'prop_string' | 'bytes' | 'allocated_size'}`
+  | `qjs_get_${'global' | 'undefined' | 'true' | 'false' | 'exception' | 'string_len' | 'prop_string' | 'bytes' | 'allocated_size' | 'class_name'}`
   | `qjs_set_${'prop_string' | 'memory_limit' | 'max_stack_size' | 'interrupt_handler' | 'module_loader' | 'promise_rejection_handler'}`
-  | `qjs_is_${'exception' | 'uncatchable_error' | 'string'}`,
+  | `qjs_is_${'exception' | 'uncatchable_error' | 'string' | 'proxy'}`,
   (...args: number[]) => number
 > & {
   memory: { buffer: ArrayBuffer; grow(pages: number): void };

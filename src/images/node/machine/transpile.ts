@@ -3,11 +3,14 @@ import { transform } from 'sucrase';
 import * as v from 'valibot';
 import type { Transpiled, TranspileSettings } from '../bridge.ts';
 
+const FLAGS = [
+  'toCommonJs',
+  'keepUnusedImports',
+  'disableESTransforms',
+  'enableLegacyTypeScriptModuleInterop',
+] as const;
 const SETTINGS: v.GenericSchema<unknown, Partial<Record<keyof TranspileSettings, boolean>>> = v.object(
-  v.entriesFromList(
-    ['toCommonJs', 'keepUnusedImports', 'disableESTransforms', 'enableLegacyTypeScriptModuleInterop'],
-    v.optional(v.boolean(), false),
-  ),
+  v.entriesFromList(FLAGS, v.optional(v.boolean(), false)),
 );
 
 export function transpile(settings: string, source: string): Transpiled {
@@ -20,4 +23,12 @@ export function transpile(settings: string, source: string): Transpiled {
     if (!(error instanceof SyntaxError)) throw error;
     return { error: error.message };
   }
+}
+
+/** Returns all that a TypeScript file can be compiled to. */
+export function everyTranspilation(source: string): string[] {
+  return Array.from({ length: 2 ** FLAGS.length }, (_, bits) => {
+    const settings = Object.fromEntries(FLAGS.map((flag, index) => [flag, (bits & (1 << index)) !== 0]));
+    return transpile(JSON.stringify(settings), source);
+  }).flatMap((result) => ('code' in result ? result.code : []));
 }

@@ -4,6 +4,7 @@ import type { EventEmitter } from 'node:events';
 import { coded, inspect, wrongType } from './errors.ts';
 import { call, started } from './host.ts';
 import { lifecycle } from './loop.ts';
+import { reportRequests } from './request-lines.ts';
 import { excerptOf } from './stack-traces.ts';
 
 /** Node's exit code if a listener of `uncaughtException` throws. */
@@ -49,6 +50,7 @@ export function manageEnding(process: EventEmitter & { exitCode?: number | strin
       process.exitCode = Number(code);
     }
     announceExit();
+    reportRequests();
     call('exit', exitCode() & 255);
   }
 

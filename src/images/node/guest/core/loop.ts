@@ -2,6 +2,7 @@
 
 import type { GuestEvent } from '../../bridge.ts';
 import { call, handlers, native } from './host.ts';
+import { leaveRequest, reportRequests } from './request-lines.ts';
 import { TimerQueue } from './timer-queue.ts';
 
 export type Task = () => void;
@@ -114,7 +115,10 @@ function run(task: Task): void {
 }
 
 function runTimers(untilMs: number): void {
-  for (const timer of timers.due(untilMs)) if (timers.remove(timer)) run(timer.fire);
+  for (const timer of timers.due(untilMs)) {
+    leaveRequest();
+    if (timers.remove(timer)) run(timer.fire);
+  }
 }
 
 function runImmediates(): void {
@@ -129,6 +133,7 @@ function runImmediates(): void {
 
 export function deliver(json: string): void {
   const event: GuestEvent = JSON.parse(json);
+  leaveRequest();
   if (event.kind === 'wake') runTimers(timers.woken());
   else run(() => (handlers[event.kind] as (event: GuestEvent) => void)(event));
   // Starting takes a millisecond, so the shortest timers come before the first immediates.
@@ -139,5 +144,6 @@ export function deliver(json: string): void {
     if (holds === 0) lifecycle.exit();
     runImmediates();
   }
+  reportRequests();
   timers.wakeForFirst();
 }

@@ -3,6 +3,7 @@
 import { dirname, extname, resolve } from 'node:path';
 import { coded, wrongType } from '../core/errors.ts';
 import { library, majorVersion, native } from '../core/host.ts';
+import { instrumented } from '../core/sites.ts';
 import { sources } from '../core/stack-traces.ts';
 import { reword } from '../core/v8-words.ts';
 import { gap } from '../gaps.ts';
@@ -42,14 +43,19 @@ const cache: Record<string, Module> = Object.create(null);
 /** `main` is the module that was started, unless that is an ES module. `es-modules.ts` provides the other. */
 export const loader = {} as { main?: Module; requireEsModule(file: string): unknown };
 
-/** Returns the source to compile, and keeps the program's own for stack traces. `start` is added to its first line. */
-export function prepared(file: string, text: string, start: string): string {
-  sources.set(file, { text: isInPackage(file) ? '' : text, shift: start.length });
-  return start + text.replace(/^#!/, '//');
+/**
+ * Returns the source to compile, and keeps the program's own for stack traces. `start` is added to its first line. With a
+ * `format`, the file is about to run, and gets its probes.
+ */
+export function prepared(file: string, text: string, start: string, format?: 'commonjs' | 'module'): string {
+  const isOwn = !isInPackage(file);
+  const { code = text, shifts = {} } = isOwn && format ? instrumented(file, text, format === 'module') : {};
+  sources.set(file, { text: isOwn ? text : '', shift: start.length, shifts });
+  return start + code.replace(/^#!/, '//');
 }
 
-export function compile(file: string, text: string): Wrapper {
-  return native.evaluate(`${prepared(file, text, WRAPPER_START)}\n})`, file) as Wrapper;
+export function compile(file: string, text: string, format?: 'commonjs'): Wrapper {
+  return native.evaluate(`${prepared(file, text, WRAPPER_START, format)}\n})`, file) as Wrapper;
 }
 
 /** Node.js has looked at the syntax of a file without a type since 20.19. */
@@ -155,7 +161,7 @@ function run(module: Module, text: string): void {
   const { exports, filename, path } = module;
   let wrapper: Wrapper;
   try {
-    wrapper = compile(filename, text);
+    wrapper = compile(filename, text, 'commonjs');
   } catch (error) {
     if (!(error instanceof SyntaxError) || !IMPORT_OR_EXPORT.test(text)) throw error;
     process.emitWarning('To load an ES module, set "type": "module" in the package.json or use the .mjs extension.');

@@ -97,7 +97,7 @@ function passingOn(name: string, names: readonly string[]): string {
 
 export function moduleSource(file: string, text: string): string {
   const start = text.includes('import.meta') ? `${HELPERS}.describe(import.meta, ${JSON.stringify(file)});` : '';
-  return prepared(file, text, start);
+  return prepared(file, text, start, 'module');
 }
 
 export function loadModule(name: string): string {

@@ -13,6 +13,8 @@ export interface Exchange {
   connection: number;
   /** The server is closing, so the client must not send another request. */
   isLast(): boolean;
+  /** Called just before the answer is sent. */
+  answers(status: number): void;
   answered(): void;
 }
 
@@ -94,6 +96,7 @@ export class ServerResponse extends OutgoingMessage {
       if (this.#isChunked) headers['Transfer-Encoding'] = 'chunked';
       else headers['Content-Length'] = String(utf8Characters(body).length);
     }
+    this.#exchange.answers(status);
     call('respond', this.#exchange.connection, { status, headers, body: hasBody ? body : '' });
   }
 

@@ -1,5 +1,7 @@
 import { call } from '../../core/host.ts';
 import { nextTick, type Task } from '../../core/loop.ts';
+import { watchRequest } from '../../core/probes.ts';
+import { endRequest, reportAnswer } from '../../core/request-lines.ts';
 import { utf8Characters } from '../bytes.ts';
 import { hangUpListeners, ListeningServer, type Request } from '../net/listening-server.ts';
 import { IncomingMessage, Socket } from './incoming-message.ts';
@@ -49,6 +51,7 @@ export class Server extends ListeningServer<Socket> {
   #serve({ connection, port, peer, message, hold }: Request): void {
     const answered = (): boolean => {
       if (!unanswered.delete(connection)) return false;
+      endRequest(watched);
       if (hold && !socket.destroyed) idle.set(connection, this);
       this.sockets.delete(socket);
       this.closeIfDone();
@@ -71,7 +74,9 @@ export class Server extends ListeningServer<Socket> {
     request.headers.host ??= message.host;
     if (message.body !== '' && !request.headers['transfer-encoding'])
       request.headers['content-length'] = String(utf8Characters(message.body).length);
-    const response = new ServerResponse(request, { connection, isLast: () => !this.listening, answered });
+    const answers = (status: number): void => reportAnswer(watched, status);
+    const response = new ServerResponse(request, { connection, isLast: () => !this.listening, answers, answered });
+    const watched = watchRequest(connection, request, response);
     socket.on('timeout', () => {
       if (unanswered.get(connection) !== response) return;
       // The request is complete, so only these two hear of it.
