@@ -305,3 +305,6 @@ export function loadOn({ node, port, host, path, tls }: Route, perSecond: number
 export function routeText({ host, port, path }: Route): string {
   return `${host === ROOT.host ? '' : host}:${port}${path === ROOT.path ? '' : path}`;
 }
+
+/** `:8080 (200)`. A server that speaks no HTTP has no status. */
+export const answerText = (route: Route): string => routeText(route) + (route.status ? ` (${route.status})` : '');

@@ -135,3 +135,14 @@ test('the supplied registry breaks no promise, even if it stays on one node', as
   expect(verdicts[1]).toMatchObject({ state: 'open', note: expect.stringContaining("registry's node") });
   expect(verdicts.flatMap(({ breach }) => breach?.service ?? [])).not.toContain('registry');
 });
+
+test('its note gives no status for a database, and has words for a call of which nothing is known', async () => {
+  const cache = '  db:\n    image: redis:7\n    ports: ["6379:6379"]\n';
+  const stack = await deployed(
+    page('<script>document.onclick = (e) => fetch(e.url, { method: e.how })</script>'),
+    cache,
+  );
+  expect((await stack.answers()).note).toMatch(/^Not yet seen to work: a call that the page computes\./);
+  const plain = await deployed(page('Hello'), cache);
+  expect((await plain.answers()).note).toMatch(/ :6379\b(?! \()/);
+});

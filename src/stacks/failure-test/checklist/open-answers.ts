@@ -5,7 +5,7 @@ import { shortList } from '../../../diagnosis/words/wording.ts';
 import { hasFailed, isAccepted } from '../attempts.ts';
 import type { Baseline } from '../baseline.ts';
 import { callText, isInstanceOf, type Request, shapeOf, UNKNOWN } from '../page/page-call.ts';
-import { isBroken, routeText } from '../routes.ts';
+import { answerText, isBroken, routeText } from '../routes.ts';
 
 const MOST_REASONS = 2;
 
@@ -33,7 +33,7 @@ export function whyAnswersIsOpen(baseline: Baseline): string | null {
   // The visit ends at its first failure, even one that does not last.
   const unsteady = shortList(probed.filter(isBroken).map(routeText));
   const calls = [...gaps.flatMap(({ call, why }) => (why ? [] : call!)), ...doubts];
-  const untried = shortList([...new Set(calls.map(({ method, path }) => callText({ method, path: shapeOf(path) })))]);
+  const untried = shortList([...new Set(calls.map(untriedText))]);
   const reasons = [
     ...new Set(gaps.flatMap(({ why }) => why ?? [])),
     unsteady && t`${unsteady} failed at first, and answered later.`,
@@ -48,6 +48,11 @@ export function whyAnswersIsOpen(baseline: Baseline): string | null {
     unused,
     canBeClosed && t`Use the application in the Browser or with curl, and your requests are tried too.`,
   );
+}
+
+function untriedText({ method, path }: Request): string {
+  const isUnknown = path.includes(UNKNOWN) && !/\w/.test(shapeOf(path));
+  return isUnknown ? t`a call that the page computes` : callText({ method, path: shapeOf(path) });
 }
 
 /** Made-up values, and writes that are repeated on other data, may be to blame for their own errors. */
@@ -66,8 +71,8 @@ function hiddenErrors({ visit, attempts }: Baseline): string[] {
 function whyUnused({ visit, attempts, services, routes, listening }: Baseline): string | null {
   const successes = [...visit.answered, ...attempts.filter(isAccepted)];
   const hasServed = (id: string): boolean => successes.some(({ reaches }) => reaches.has(id));
-  const answers = shortList(routes.map((route) => `${routeText(route)} (${route.status})`));
-  if (routes.length > 0 && successes.length === 0) return t`Only ${answers} has answered so far.`;
+  const answers = shortList(routes.map(answerText));
+  if (routes.length > 0 && successes.length === 0) return t`So far, the only answers came from ${answers}.`;
   const own = services.filter(({ isOwnCode }) => isOwnCode);
   const stores = own.length > 0 ? services.filter(({ store }) => store) : [];
   const idle = [

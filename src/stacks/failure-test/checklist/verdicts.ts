@@ -12,7 +12,7 @@ import { harmsData, lossBehind } from '../failures/data.ts';
 import { callText, shapeOf } from '../page/page-call.ts';
 import type { Plan } from '../plan.ts';
 import { coverageOf } from '../report.ts';
-import { isReached, routeText } from '../routes.ts';
+import { answerText, isReached } from '../routes.ts';
 import { idOf } from '../run-experiments.ts';
 import type { Subject } from '../subjects.ts';
 import { checkExample } from './check-example.ts';
@@ -157,7 +157,7 @@ function scopeOf(id: PromiseId, ran: readonly Experiment[], baseline: Baseline):
     case 'answers': {
       const { visit, attempts } = baseline;
       const shown = visit.answered.length > 0 ? visit.answered : routes;
-      const answers = shortList(shown.map((route) => `${routeText(route)} (${route.status})`));
+      const answers = shortList(shown.map(answerText));
       const unreached = namesOf(
         services.filter(({ id }) => ![...routes, ...attempts].some(({ reaches }) => reaches.has(id))),
       );
@@ -165,7 +165,7 @@ function scopeOf(id: PromiseId, ran: readonly Experiment[], baseline: Baseline):
         ...new Set(writesOf(baseline).map(({ method, path }) => callText({ method, path: shapeOf(path) }))),
       ]);
       return sentences(
-        t`Every service runs, and ${answers} answers.`,
+        t`Every service runs, with answers from ${answers}.`,
         writes ? t`It accepts ${writes}.` : t`Only reads were tried.`,
         unreached && t`No request reached ${unreached}.`,
       );
