@@ -98,4 +98,15 @@ test.describe('on a phone', () => {
     const faults = await page.getByRole('button', { name: 'Störungen' }).boundingBox();
     expect(faults.x).toBeGreaterThanOrEqual(tools.x + tools.width);
   });
+
+  test('three buttons of the caption fit beside Tools', async ({ swarm, page }) => {
+    await swarm.show();
+    await swarm.run('node1', 'docker node demote node3');
+    await swarm.advance(120);
+    const buttons = page.locator('[data-caption]').getByRole('button');
+    await expect(buttons).toHaveCount(3);
+    const tools = await page.getByRole('button', { name: /^Werkzeuge/ }).boundingBox();
+    expect((await buttons.first().boundingBox()).x).toBeGreaterThanOrEqual(tools.x + tools.width);
+    await expect(buttons.last()).toBeInViewport({ ratio: 1 });
+  });
 });

@@ -27,6 +27,10 @@ import { type StoryParts, useCaption, useFindings, useIsGuided } from './use-cap
 
 const HoldCaption = lazyWithRetry(() => import('./hold-caption.tsx'));
 
+/** On a phone, Tools stands at the left end of the buttons' row, and their labels wrap rather than run into it. */
+const PHONE_ROW =
+  'group/buttons phone:h-11! phone:pl-9 phone:[&_button:not([aria-expanded])]:min-w-auto phone:[&_button:not([aria-expanded])]:shrink phone:[&_button:not([aria-expanded])]:leading-none phone:[&_button:not([aria-expanded])]:whitespace-normal';
+
 export interface CaptionProps {
   /** Renders the problem count, which opens the list. It takes its space from the text, so that no button moves. */
   count(isWanted: boolean): ReactNode;
@@ -68,7 +72,7 @@ function StandardCaption({ count, parts, text }: CaptionProps & { parts: StoryPa
         />
         <div
           data-on-demand="aside"
-          className="flex items-center justify-end gap-1.5 @max-[640px]:h-9 desktop:low:h-auto phone:h-11!"
+          className={`flex items-center justify-end gap-1.5 @max-[640px]:h-9 desktop:low:h-auto ${PHONE_ROW}`}
         >
           {count(hasCount)}
           {!hasCount && !yielding && text.why && <WhyButton subject={text.why} />}

@@ -51,7 +51,7 @@ export function FaultsMenu(): JSX.Element | null {
         { items: [...testItems(), ...whatIfItems()] },
       ]}
     >
-      <span className="in-data-projected:hidden desktop:@max-[900px]:hidden">{t`Faults`}</span>
+      <span className="in-data-projected:hidden desktop:@max-[900px]:hidden phone:group-has-[>:nth-child(3)]/buttons:hidden">{t`Faults`}</span>
     </Menu>
   );
 }
