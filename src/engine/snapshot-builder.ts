@@ -123,7 +123,7 @@ export class SnapshotBuilder {
       inferredCalls: this.source.inference.state.calls,
       visitors: this.visitors,
       taskLoads: this.taskLoads,
-      waits: this.waits.build(present, manager, this.source.commands, kernel.now),
+      waits: this.waits.build(present, manager, this.source.commands, hardware.state.stalls, kernel.now),
       decisions: this.decisions.build(kernel.state.journal, manager?.store),
       network,
       error: null,

@@ -318,6 +318,8 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
     staleLeader?: string;
     elected?: string;
     isAfterRepair?: true;
+    /** TCP keeps a majority apart, although the links work again. */
+    isBackedOff?: true;
     /** The others cannot win without this manager, which has missed their promotion. */
     outdated?: { node: string; unknown: string[] };
   };
@@ -370,7 +372,7 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
   };
   'node-orphaned': Record<never, never>;
   /** `isHealed`: links were restored, which need not be its own. */
-  'node-rejoining': { role: NodeView['role']; isHealed?: true; isDown?: true };
+  'node-rejoining': { role: NodeView['role']; isHealed?: true; isDown?: true; isBackedOff?: true };
   /** `tasks` have yet to stop. */
   'node-drained': { tasks: number };
   /** `lacks` are the global services whose task on it has ended. */
@@ -700,6 +702,8 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
     manager?: string;
     isOnLaptop?: true;
     hasAutolock?: true;
+    /** TCP keeps its host from a leader, although the links work again. */
+    isBackedOff?: true;
     /** Its host is in another swarm than the one that is shown. */
     isElsewhere?: true;
     /** The command succeeded without doing anything. This is what it printed about that, and may be empty. */

@@ -219,13 +219,15 @@ export type StoryPhase =
   | { is: 'changes-refused' }
   | { is: 'still-serving'; containers: number }
   /** `isManager`: each is a manager that still has its Raft log. */
-  | { is: 'returning'; nodes: string[]; isManager: boolean; isOnlyManager?: true }
+  /** `backoffSeconds`: TCP keeps the managers apart for so long after the repair. */
+  | { is: 'returning'; nodes: string[]; isManager: boolean; isOnlyManager?: true; backoffSeconds?: number }
   /** `ahead` is a manager whose term is higher than the leader's. `isPartial`: some links of `nodes` are still cut. */
   | {
       is: 'healed';
       nodes: string[];
       ahead: { node: string; term: number; leaderTerm: number } | null;
       isPartial?: true;
+      backoffSeconds?: number;
     }
   | { is: 'rejoined'; node: ReturnedNode }
   /** `isHeld`: the leader does not let one of the tasks start yet. With `isDelayed`, that is for the restart delay. */

@@ -44,6 +44,11 @@ export interface WaitDetails {
   /** The managers that would remain have no quorum, because these are Unreachable. */
   demotion: { unreachable: readonly string[] };
   'last-manager': Plain;
+  /**
+   * The link from the subject to the manager `node` works again, and TCP sends the lost data at the deadline. The wait
+   * began with the attempt before that.
+   */
+  'tcp-backoff': Plain;
   'image-pull': Plain;
   'first-check': Plain;
   /** A health check is running. */
@@ -81,5 +86,8 @@ export type Wait<Reason extends WaitReason = WaitReason> = {
 }[Reason];
 
 /** Identifies a wait for as long as it lasts. The tasks of a removed service have their node as the subject. */
-export const waitKey = (wait: Wait): string =>
-  `${wait.reason} ${wait.subject.id}${wait.subject.kind === 'node' && wait.tasks.length > 0 ? ` ${wait.name.split('.')[0]}` : ''}`;
+export function waitKey({ reason, subject, tasks, name, node }: Wait): string {
+  const key = `${reason} ${subject.id}`;
+  if (reason === 'tcp-backoff') return `${key} ${node}`;
+  return subject.kind === 'node' && tasks.length > 0 ? `${key} ${name.split('.')[0]}` : key;
+}

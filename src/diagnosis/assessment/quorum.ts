@@ -7,16 +7,22 @@ import { keep, keepList } from '../../lib/keep-rows.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { brokenLinkCount, dropsRaft, exchangeRaft, majorityOf } from '../../protocol/reachability.ts';
 import type { MachineView, QuorumView, Snapshot } from '../../protocol/snapshot.ts';
+import { assessBackoff, type Backoff, NO_BACKOFF } from './backoff.ts';
 import { hidesHosts, type Known } from './known.ts';
 
 export interface Quorum {
-  /** The Raft members, of which those in `group` are reachable. Empty while no manager runs to list them. */
+  /** The Raft members, of which those that are `inContact` are reachable. Empty while no manager runs to list them. */
   members: QuorumView['members'];
   total: number;
   needed: number;
   /** The running managers that the leader reaches, or else the largest group that any manager reaches. */
   group: MachineView[];
+  /** The group is a majority, so the swarm works or will recover by itself. */
   hasQuorum: boolean;
+  /** The managers of the group for which TCP has yet to resend, after a repair. */
+  backoff: Backoff;
+  /** The size of the group without those. This is the number to show. */
+  inContact: number;
   /** The leader that reaches a majority. */
   leader: string | null;
   /** The winner of the newest election, until it has started its control loops and is the `leader`. */
@@ -44,9 +50,11 @@ export function assessQuorum(snapshot: Snapshot, before: Quorum | undefined): Qu
   const groups = (leader ? [leader] : bestFirst(voters, snapshot)).map(groupOf);
   const group = groups.sort((a, b) => b.length - a.length)[0] ?? [];
   const hasQuorum = group.length >= needed;
+  const backoff = hasQuorum ? assessBackoff(snapshot, group, leader, needed) : NO_BACKOFF;
+  const inContact = group.filter(({ name }) => backoff.managers.every((one) => one.name !== name));
   const members = (quorum?.members ?? []).map((member) => ({
     ...member,
-    reachable: group.some((machine) => isSameMember(member, machine)),
+    reachable: inContact.some((machine) => isSameMember(member, machine)),
     leader: member.machine === leader?.name,
   }));
   const fresh: Quorum = {
@@ -55,6 +63,8 @@ export function assessQuorum(snapshot: Snapshot, before: Quorum | undefined): Qu
     needed,
     group: keepList(before?.group ?? group, group),
     hasQuorum,
+    backoff: keep(before?.backoff, backoff),
+    inContact: inContact.length,
     leader: leader?.name ?? null,
     elected: hasQuorum && !leader ? winnerIn(group) : null,
     staleLeader:

@@ -94,6 +94,14 @@ export function waitText(wait: Wait, hasLeft = false): ReasonText {
         reason: t`It is the last manager, and a swarm needs one`,
         advice: t`To withdraw the demotion, run \`docker node promote ${node}\`.`,
       };
+    case 'tcp-backoff': {
+      const sender = subject.name;
+      return {
+        symptom: t`The connection from ${sender} to ${node} waits, although the link works again.`,
+        reason: t`TCP has backed off to ${length} between its attempts to resend`,
+        details: t`It doubles that pause after each lost attempt, up to two minutes.`,
+      };
+    }
     case 'image-pull':
       return { symptom: t`${task} waits for its image.`, reason: t`${node} is pulling it`, details: others };
     case 'first-check':
@@ -143,6 +151,10 @@ export function waitText(wait: Wait, hasLeft = false): ReasonText {
       };
   }
 }
+
+/** The reason why a manager is out of contact after a repair. */
+export const backoffText = (): string =>
+  t`The links work, but TCP backed off during the outage, and has yet to resend.`;
 
 function stopText(
   { name, node: host, signal, isRemoved, isFinishing, hasShellInFront }: Wait<'stop-grace'>,

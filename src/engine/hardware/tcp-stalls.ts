@@ -14,6 +14,11 @@ export interface Stall {
   resumes: Micros | null;
 }
 
+interface Pause {
+  since: Micros;
+  until: Micros;
+}
+
 /** By sender, then receiver. */
 export type Stalls = Record<string, Record<string, Stall>>;
 
@@ -26,16 +31,22 @@ const FIRST_PAUSE = { busy: milliseconds(208), idle: milliseconds(300) };
 const IDLE_TIME: Micros = seconds(2);
 const LONGEST_PAUSE: Micros = seconds(120);
 
-/** Returns the time of the first retransmission at or after `from`. */
-export function nextAttempt({ since, wasIdle }: Pick<Stall, 'since' | 'wasIdle'>, from: Micros): Micros {
+/** Returns the pause that ends with the first retransmission at or after `from`. */
+function pauseAt({ since, wasIdle }: Stall, from: Micros): Pause {
   let pause = wasIdle ? FIRST_PAUSE.idle : FIRST_PAUSE.busy;
   let at = since + pause;
   while (at < from) {
     pause = Math.min(2 * pause, LONGEST_PAUSE);
     at += pause;
   }
-  return at;
+  return { since: at - pause, until: at };
 }
+
+/** Returns the sender's connections that wait for a retransmission although their link has been repaired. */
+export const backoffsOf = (stalls: Stalls, from: string, now: Micros): (Pause & { to: string })[] =>
+  Object.entries(stalls[from] ?? {}).flatMap(([to, stall]) =>
+    stall.resumes !== null && stall.resumes > now ? { to, ...pauseAt(stall, stall.resumes) } : [],
+  );
 
 /** Records data sent into a broken link. `last` is the time of the last successful delivery. */
 export function stall(stalls: Stalls, from: string, to: string, now: Micros, last: Micros): void {
@@ -48,7 +59,7 @@ export function stall(stalls: Stalls, from: string, to: string, now: Micros, las
 /** Records that the link works again. The connection resumes at its next retransmission. */
 export function restoreLink(stalls: Stalls, from: string, to: string, now: Micros): void {
   const known = stalls[from]?.[to];
-  if (known && known.resumes === null) known.resumes = nextAttempt(known, now);
+  if (known && known.resumes === null) known.resumes = pauseAt(known, now).until;
 }
 
 /** Drops a machine's connections when its processes end. */

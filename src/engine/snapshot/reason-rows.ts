@@ -6,6 +6,7 @@ import type { Decision } from '../../protocol/decision.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { LISTED_TASKS, type Wait, waitKey } from '../../protocol/wait.ts';
 import { trueTime } from '../hardware/clock.ts';
+import { backoffsOf, type Stalls } from '../hardware/tcp-stalls.ts';
 import type { Journal, JournalEntry } from '../kernel/journal.ts';
 import type { Machine } from '../machine.ts';
 import type { Manager } from '../manager/manager.ts';
@@ -19,7 +20,13 @@ export class WaitRows {
   private views: readonly Wait[] = [];
 
   /** `manager` is the one whose store the snapshot shows. */
-  build(machines: readonly Machine[], manager: Manager | null, commands: CommandsView, now: Micros): readonly Wait[] {
+  build(
+    machines: readonly Machine[],
+    manager: Manager | null,
+    commands: CommandsView,
+    stalls: Stalls,
+    now: Micros,
+  ): readonly Wait[] {
     const waits = new Map<string, Wait>();
     const add = (wait: Wait): void => {
       // A timer stands still while its daemon is frozen.
@@ -34,6 +41,7 @@ export class WaitRows {
         if (isKnown) add(wait);
         else if (wait.reason === 'stop-grace') add(withoutService(wait, machine, manager));
       }
+      if (machine.swarm.manager) for (const wait of backoffWaits(machine, stalls, now)) add(wait);
       if (!manager?.isLeading || machine.swarm.manager !== manager) continue;
       const { clock } = machine.hardwareState;
       for (const wait of manager.waits()) {
@@ -56,6 +64,22 @@ export class WaitRows {
     this.ofMachines.set(machine, { activity, waits });
     return waits;
   }
+}
+
+/** Only the connections between managers outlive a broken link. */
+function backoffWaits({ name, swarm }: Machine, stalls: Stalls, now: Micros): Wait[] {
+  const subject = { kind: 'node', id: swarm.state.identity?.nodeId ?? name, name } as const;
+  return backoffsOf(stalls, name, now).map(({ to, since, until }) => ({
+    reason: 'tcp-backoff',
+    subject,
+    tasks: [],
+    name: '',
+    node: to,
+    count: 1,
+    since,
+    until,
+    setting: null,
+  }));
 }
 
 function merged(a: Wait, b: Wait): Wait {

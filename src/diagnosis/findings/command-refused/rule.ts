@@ -4,6 +4,7 @@ import type { Refusal } from '../../../protocol/finding.ts';
 import type { MachineView, ServiceView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
+import { heldUpUntil } from '../../assessment/backoff.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { lastFailure } from '../last-failure.ts';
 import { type FindingSet, machineSubject, type Rule } from '../rule.ts';
@@ -21,6 +22,8 @@ const ABOUT_MANAGERS: readonly Refusal[] = [
   'needed-manager-leaves',
   'out-of-contact',
 ];
+
+const WITHOUT_LEADER: readonly Refusal[] = ['no-leader', 'out-of-contact', 'timed-out'];
 
 /** Returns true if the host is in another swarm than the one that the snapshot shows. */
 export const isInOtherSwarm = ({ nodeId }: MachineView, situation: Situation, found: FindingSet): boolean =>
@@ -55,6 +58,9 @@ export const commandRefused: Rule<'command-refused'> = (situation, found) => {
   const isService = scope?.is === 'service';
   const mismatch = failed.mismatch ?? programMismatchIn(failed.message) ?? scope;
   const similar = !isOtherSwarm && similarName(reason, names[0] ?? '', machine, snapshot);
+  const { backoff, group } = situation.reach;
+  const isBackedOff =
+    WITHOUT_LEADER.includes(reason) && group.includes(machine) && heldUpUntil(backoff, [host]) !== null;
   const manager = reason === 'no-swarm' && anyManager(situation);
   return [
     {
@@ -69,6 +75,7 @@ export const commandRefused: Rule<'command-refused'> = (situation, found) => {
         ...(snapshot.cluster?.settings.autoLock && { hasAutolock: true }),
         ...(isOtherSwarm && { isElsewhere: isOtherSwarm }),
         ...(refusal.misfit && { misfit: { ...refusal.misfit, message: shortErrorOf(failed.message) } }),
+        ...(isBackedOff && { isBackedOff }),
         ...(similar && { similar }),
         ...(isService && reason !== 'no-container' && { isService }),
         ...(mismatch && { mismatch }),

@@ -8,6 +8,7 @@ import type { FindingText, FindingTextBuilder } from '../../words/findings/words
 import { fileMismatchText } from '../../words/mismatches/file-text.ts';
 import { explainMismatch } from '../../words/mismatches/mismatch-text.ts';
 import { explainScope } from '../../words/mismatches/scope-text.ts';
+import { backoffText } from '../../words/wait-text.ts';
 import { quoted } from '../../words/wording.ts';
 import { usageErrorText } from './misfit-words.ts';
 import { explainRefusal } from './refusal-words.ts';
@@ -31,6 +32,7 @@ export const words: FindingTextBuilder<'command-refused'> = ({ subject: { name: 
     symptom: symptomOf(figures, node),
     ...(figures.misfit ? usageErrorText(command, figures.misfit) : explainRefusal(figures, node)),
     ...mismatchText(figures, node),
+    ...(figures.isBackedOff && { cause: backoffText() }),
     ...(isOtherSwarm && {
       cause: t`${node} is in a separate swarm, which the page does not show.`,
       remedy: t`To reach the swarm on the page, run the command on one of its managers.`,

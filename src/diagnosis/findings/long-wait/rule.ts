@@ -44,6 +44,8 @@ const LIMITS: Record<WaitReason, Partial<Limits> | null> = {
   // The leader tries again every 5 s, and a leader that is demoted hands over first.
   demotion: { code: 'demotion-blocked', after: 10 },
   'last-manager': { code: 'demotion-blocked', after: 0 },
+  // The story of the return, and the findings that it leads to, name this wait.
+  'tcp-backoff': null,
   'image-pull': null,
   'first-check': { explains: START },
   // These two usually end long before their deadline.

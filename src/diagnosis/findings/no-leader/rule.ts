@@ -57,6 +57,7 @@ export const noLeader: Rule<'no-leader'> = (situation, found) => {
         containers: orNull(runningContainers(snapshot)),
         ...(elected && { elected }),
         ...(since !== leaderLost && { isAfterRepair: true }),
+        ...(reach.backoff.majorityAt !== null && { isBackedOff: true }),
         ...(staleLeader && { staleLeader }),
         ...(outdated && { outdated }),
       },

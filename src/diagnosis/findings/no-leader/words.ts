@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { containersKeepRunningText, forceNewClusterAdvice } from '../../words/findings/cluster-words.ts';
 import type { FindingTextBuilder } from '../../words/findings/words.ts';
+import { backoffText } from '../../words/wait-text.ts';
 import { shortList } from '../../words/wording.ts';
 
 export const words: FindingTextBuilder<'no-leader'> = ({ figures, severity }, cause) => {
@@ -19,12 +20,19 @@ export const words: FindingTextBuilder<'no-leader'> = ({ figures, severity }, ca
       remedy: [t`Bring back a manager that knows of the change.`, forceNewClusterAdvice()],
     };
   }
+  const symptom = leader
+    ? t`${leader} still acts as leader, but cannot commit anything.`
+    : isAfterRepair
+      ? t`The managers have not elected a leader since the last repair.`
+      : t`The swarm has no leader.`;
+  if (figures.isBackedOff)
+    return {
+      symptom,
+      cause: backoffText(),
+      remedy: t`After a long outage, TCP can take two minutes to retry a connection.`,
+    };
   return {
-    symptom: leader
-      ? t`${leader} still acts as leader, but cannot commit anything.`
-      : isAfterRepair
-        ? t`The managers have not elected a leader since the last repair.`
-        : t`The swarm has no leader.`,
+    symptom,
     cause:
       severity === 'problem' ? t`Enough managers are running, but their elections fail.` : containersKeepRunningText(),
     remedy: cause?.code !== 'disk-slow' && [

@@ -1,5 +1,6 @@
 /** A repaired node has not rejoined yet. This rule detects that, and words.ts has the text for the user. */
 
+import { heldUpUntil } from '../../assessment/backoff.ts';
 import { rejoiningNodes } from '../absence.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
@@ -11,6 +12,7 @@ export const nodeRejoining: Rule<'node-rejoining'> = (situation, found) =>
     causes: [repaired],
     figures: {
       role: node?.role === 'worker' ? 'worker' : (machine.role ?? 'worker'),
+      ...(heldUpUntil(situation.reach.backoff, [machine.name]) !== null && { isBackedOff: true as const }),
       ...(isHealed && { isHealed }),
       ...(node?.state === 'down' && { isDown: true as const }),
     },

@@ -21,6 +21,7 @@ export function stepText(phase: StoryPhase, text: CaptionText): string {
     case 'failed':
       return unnoticedText(phase) || text.rest;
     case 'returning': {
+      if (phase.backoffSeconds) return text.rest;
       const nodes = shortList(phase.nodes);
       return plural(phase.nodes.length, {
         one: `${nodes} tries to rejoin the swarm.`,

@@ -7,6 +7,7 @@
 import type { Micros } from '../../../protocol/events.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
 import type { ReturnedNode, StoryAction, StoryStep } from '../../../protocol/story.ts';
+import { heldUpUntil } from '../../assessment/backoff.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { Leadership } from '../../facts/history/raft-history.ts';
 import { predecessorOf } from '../../facts/history/task-record.ts';
@@ -22,6 +23,7 @@ import {
   type Ended,
   EXPLANATION_SPAN,
   groupIntoBursts,
+  INTRO_SPAN,
   type InProgress,
   type StoryDetector,
   schedulingPacing,
@@ -40,7 +42,7 @@ import { replacementOf } from '../replacement.ts';
 import { isDelayed, problemOf, repeatedFailureOf, sortTasks, taskNameFields } from '../slot-progress.ts';
 
 /** The real time, in milliseconds, for reading each caption. */
-const READ_MS = { returning: 3000, unseating: 5000, rejoined: 4000, recovering: 3000 };
+const READ_MS = { returning: 3000, backoff: 5000, unseating: 5000, rejoined: 4000, recovering: 3000 };
 
 interface NodeReturn {
   nodes: [ReturnedMachine, ...ReturnedMachine[]];
@@ -129,10 +131,14 @@ function returnStory(story: NodeReturn, situation: Situation, found: FindingSet)
       : null;
   const underLeader = (): InProgress | Ended | null =>
     rejoined ? statusAfterRejoin(story, rejoined, steps, hasTasks, situation, found) : arriving();
-  // The first step that applies wins: the hosts boot, the managers elect a leader, and then, under a leader, the nodes
-  // are on their way (`arriving`) or have rejoined. With none, the story has no caption, only `lastsUntil`.
+  const awaitsMajority = !won && reach.backoff.majorityAt !== null && backoffEnd(story, situation) !== null;
+  // The first step that applies wins: the hosts boot or TCP keeps a majority apart, the managers elect a leader, and
+  // then, under a leader, the nodes are on their way (`arriving`) or have rejoined. With none, the story has no caption,
+  // only `lastsUntil`.
   const status =
-    (isBooting && !unseated ? { ...returningStep(story, situation), step: steps[0] ?? 'returns' } : null) ??
+    ((isBooting || awaitsMajority) && !unseated
+      ? { ...returningStep(story, situation), step: steps[0] ?? 'returns' }
+      : null) ??
     electionStep() ??
     (situation.hasLeader ? underLeader() : null);
   const findings = nodes.flatMap(({ machine }) =>
@@ -145,13 +151,19 @@ function returnStory(story: NodeReturn, situation: Situation, found: FindingSet)
   return { trigger, action, actions, steps, findings, ...(status ?? { lastsUntil }) };
 }
 
+/** Returns until when TCP's backoff holds up the return, or null if that is too short to be worth a caption. */
+function backoffEnd({ nodes, action }: NodeReturn, { reach }: Situation): Micros | null {
+  const names = nodes.map(({ machine }) => machine.name);
+  const until = heldUpUntil(reach.backoff, names);
+  return until !== null && until - action.at > EXPLANATION_SPAN ? until : null;
+}
+
 /**
  * Returns the step in which the nodes are back but have not rejoined: `healed` for restored links, else `returning`.
  */
-function returningStep(
-  { nodes, action }: NodeReturn,
-  { reach, history, snapshot }: Situation,
-): Omit<InProgress, 'step'> {
+function returningStep(story: NodeReturn, situation: Situation): Omit<InProgress, 'step'> {
+  const { nodes, action } = story;
+  const { now, reach, history, snapshot } = situation;
   const names = nodes.map(({ machine }) => machine.name);
   const leaderTerm = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
   // `ahead` is a returning manager with a higher term than the leader's. One that is no longer a member unseats nobody.
@@ -170,19 +182,32 @@ function returningStep(
   const isPartial = faultyPairsOf(snapshot.links).cut.some(
     ({ from, to }) => names.includes(from) || names.includes(to),
   );
+  // The warning of a higher term is read first.
+  const waitsFrom = action.at + (ahead ? INTRO_SPAN : BOOT_TIME);
+  const until = now >= waitsFrom ? backoffEnd(story, situation) : null;
+  const backoff = until !== null && { backoffSeconds: Math.round((until - action.at) / SECOND) };
   return {
     cause: action.id,
     phase:
       (ahead && nodes.some(isReconnected)) || nodes.every(({ isHealed }) => isHealed)
-        ? { is: 'healed', nodes: names, ahead, ...(isPartial && { isPartial }) }
-        : { is: 'returning', nodes: names, isManager, ...(isManager && reach.total === 1 && { isOnlyManager: true }) },
-    pacing: {
-      key: `returning ${action.id}`,
-      readMs: ahead ? READ_MS.unseating : READ_MS.returning,
-      span: BOOT_TIME,
-      isWait: true,
-      change: 'elections',
-    },
+        ? { is: 'healed', nodes: names, ahead, ...(isPartial && { isPartial }), ...backoff }
+        : {
+            is: 'returning',
+            nodes: names,
+            isManager,
+            ...(isManager && reach.total === 1 && { isOnlyManager: true }),
+            ...backoff,
+          },
+    pacing:
+      until !== null
+        ? { ...timedPacing(`backoff ${action.id}`, waitsFrom, until, READ_MS.backoff), isWait: true }
+        : {
+            key: `returning ${action.id}`,
+            readMs: ahead ? READ_MS.unseating : READ_MS.returning,
+            span: BOOT_TIME,
+            isWait: true,
+            change: 'elections',
+          },
   };
 }
 

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { ReturnedNode } from '../../../protocol/story.ts';
 import { isIntroduced } from '../../words/introduced-terms.ts';
-import { type CaptionText, captionLines, shortList } from '../../words/wording.ts';
+import { type CaptionText, captionLines, duration, shortList } from '../../words/wording.ts';
 import { interruptedText } from '../leader/words.ts';
 import { type Outcome, type PhaseTextBuilders, startText, taskList } from '../shared-words.ts';
 
@@ -11,22 +11,30 @@ const keepsLogText = (): string =>
     ? t`It still has its Raft log, a manager’s record of the swarm.`
     : t`It still has its copy of the swarm's state.`;
 
+function resendText(seconds: number): string {
+  const time = duration(seconds);
+  return t`TCP backed off during the outage, so the managers resend only ${time} after the repair.`;
+}
+
 export const returnPhases = {
   returning: (phase) => {
     const nodes = shortList(phase.nodes);
+    const backoff = phase.backoffSeconds && resendText(phase.backoffSeconds);
     if (phase.nodes.length > 1)
-      return captionLines(t`${nodes} are back.`, t`They contact the managers to rejoin the swarm.`);
+      return captionLines(t`${nodes} are back.`, backoff || t`They contact the managers to rejoin the swarm.`);
     return captionLines(
       t`${nodes} is back.`,
-      phase.isManager ? keepsLogText() : t`It contacts a manager to rejoin the swarm.`,
+      backoff || (phase.isManager ? keepsLogText() : t`It contacts a manager to rejoin the swarm.`),
     );
   },
   healed: ({ ahead, isPartial, ...phase }) => {
     const nodes = shortList(phase.nodes);
     // `ahead` is a returning manager whose Raft term is higher than the leader's.
     const node = ahead?.node;
+    const lead = isPartial ? t`Some links to ${nodes} are restored.` : t`The links to ${nodes} are restored.`;
+    if (phase.backoffSeconds) return captionLines(lead, resendText(phase.backoffSeconds));
     return captionLines(
-      isPartial ? t`Some links to ${nodes} are restored.` : t`The links to ${nodes} are restored.`,
+      lead,
       node
         ? t`Out of contact, ${node} kept starting elections, which may now unseat the leader.`
         : t`After a long outage, nodes take a while to reconnect.`,

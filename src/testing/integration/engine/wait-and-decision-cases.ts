@@ -18,8 +18,8 @@ const LABELS = 'docker node update --label-add disk=ssd node2; docker node updat
 /** The moves, the setting, and the whole length in seconds if there is a deadline. */
 type WaitCase = [moves: Move[], setting: string | null, seconds: number | null];
 
-/** The cases of `findings/long-wait` bring about the blocked demotions. */
-export const WAITS: Record<Exclude<WaitReason, 'demotion' | 'last-manager'>, WaitCase> = {
+/** The cases of `findings/long-wait` bring about the blocked demotions, and `tcp-backoff.test.ts` that wait. */
+export const WAITS: Record<Exclude<WaitReason, 'demotion' | 'last-manager' | 'tcp-backoff'>, WaitCase> = {
   'restart-delay': [[create('--restart-delay 2m alpine false'), 10], 'restart-delay 2m', 120],
   'old-task': [[create(`--stop-grace-period 5m ${STUBBORN}`), 5, update('--force'), 5], 'stop-grace-period 5m', 60],
   'new-task': [

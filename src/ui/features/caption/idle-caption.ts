@@ -102,7 +102,7 @@ function describeRaft(quorum: Quorum): CaptionText {
     term !== 'unknown' && term > 0 && isIntroduced('term')
       ? t`${leader} is the leader in term ${term}.`
       : t`${leader} is the leader.`,
-    toleranceText({ ...quorum, reachable: quorum.group.length }),
+    toleranceText({ ...quorum, reachable: quorum.inContact }),
   );
 }
 

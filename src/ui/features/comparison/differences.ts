@@ -76,7 +76,7 @@ function quorumText(side: Snapshot): string {
   const { quorum } = assess(side);
   if (quorum.members.length === 0) return hasNoRunningManager(side) ? t`no manager is running` : t`no swarm`;
   const { members, needed } = quorum;
-  const reachable = quorum.group.length;
+  const reachable = quorum.inContact;
   const managers = members.length;
   return t`${reachable} of ${managers} managers, ${needed} needed`;
 }

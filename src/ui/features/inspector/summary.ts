@@ -200,8 +200,10 @@ function serviceStatus(snapshot: Snapshot, service: ServiceView): Status {
 const staleStatus = ({ cause }: StaleView): Status =>
   failing(cause === 'lost-quorum' ? t`No quorum. The swarm accepts no changes.` : t`The current state is unknown.`);
 
-function quorumStatus({ hasQuorum, leader, staleLeader }: Quorum): Status {
+function quorumStatus({ hasQuorum, leader, staleLeader, backoff }: Quorum): Status {
   if (!hasQuorum) return failing(t`No quorum. The swarm accepts no changes.`);
+  if (backoff.majorityAt !== null)
+    return failing(t`The swarm accepts no changes until TCP resends between the managers.`);
   if (!leader && staleLeader) return failing(t`No working leader. The swarm accepts no changes until it has one.`);
   return leader
     ? healthy(t`${leader} is the leader.`)

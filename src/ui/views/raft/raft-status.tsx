@@ -10,13 +10,13 @@ import { usePendingTerms } from '../../state/pending-terms.ts';
 import type { Manager } from './managers.ts';
 import { raftStatus, refusedDemotion, type Tally, without } from './status-text.ts';
 
-export function RaftStatus({ managers, now }: { managers: readonly Manager[]; now: Micros }): JSX.Element {
-  const links = useCluster((state) => state.snapshot?.links);
-  const quorum = useCluster((state) => state.snapshot?.quorum ?? null);
-  const refusal = useCluster(({ snapshot }) => snapshot && refusedDemotion(snapshot));
+export function RaftStatus({ managers, now }: { managers: readonly Manager[]; now: Micros }): JSX.Element | null {
+  const snapshot = useCluster((state) => state.snapshot);
   // The wording depends on the terms that a lesson has introduced.
   usePendingTerms();
-  const { text, tally, isHealthy } = raftStatus(managers, { links, quorum }, now);
+  if (!snapshot) return null;
+  const refusal = refusedDemotion(snapshot);
+  const { text, tally, isHealthy } = raftStatus(managers, snapshot, now);
   const color = isHealthy && !refusal ? 'text-accent' : 'text-danger';
   return (
     <div data-raft-status="" className={`flex min-h-6 items-center gap-2 text-small/3.5 font-semibold ${color}`}>

@@ -4,6 +4,8 @@
  */
 
 import { plural, t } from '@lingui/core/macro';
+import { assess } from '../../../diagnosis/assessment/assess.ts';
+import { isBackedOff } from '../../../diagnosis/assessment/backoff.ts';
 import { refusalOf } from '../../../diagnosis/findings/command-refused/refusals.ts';
 import { isIntroduced } from '../../../diagnosis/words/introduced-terms.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -31,7 +33,9 @@ export const without = (names: readonly string[], others: readonly string[]): re
   others.reduce((rest, name) => (rest.includes(name) ? rest.toSpliced(rest.indexOf(name), 1) : rest), names);
 
 /** Names the running managers with which `origin` can exchange messages now, including itself. */
-function reachedBy(origin: Manager, managers: readonly Manager[], links: Snapshot['links'] = []): string[] {
+function reachedBy(origin: Manager, managers: readonly Manager[], snapshot: Snapshot): string[] {
+  const { links = [] } = snapshot;
+  const { backoff } = assess(snapshot).quorum;
   const isClogged = (name: string): boolean =>
     links.some(
       ({ from, to, clogged }) =>
@@ -39,6 +43,7 @@ function reachedBy(origin: Manager, managers: readonly Manager[], links: Snapsho
     );
   return managers
     .filter((peer) => isRunning(peer) && exchangeRaft(origin.machine, peer.machine, links) && !isClogged(peer.name))
+    .filter(({ name }) => !isBackedOff(backoff, origin.name, name))
     .map(({ name }) => name);
 }
 
@@ -46,9 +51,9 @@ function reachedBy(origin: Manager, managers: readonly Manager[], links: Snapsho
  * Counts the leader and the followers that answer its heartbeats. A follower that is down or cut off drops out at once,
  * before the leader can notice. Any other fault, such as packet loss, shows as silence.
  */
-function contactTally(leader: Member, managers: readonly Manager[], links: Snapshot['links'], now: Micros): Tally {
+function contactTally(leader: Member, managers: readonly Manager[], snapshot: Snapshot, now: Micros): Tally {
   const { peers, members } = leader.raft;
-  const reached = reachedBy(leader, managers, links);
+  const reached = reachedBy(leader, managers, snapshot);
   // A host that left and joined again is listed twice, and only its new member answers.
   const answering = peers.filter(
     ({ machine, lastHeard }) => reached.includes(machine) && now - lastHeard <= SILENT_AFTER,
@@ -58,22 +63,26 @@ function contactTally(leader: Member, managers: readonly Manager[], links: Snaps
 }
 
 /** A member that the candidate cannot reach counts against it, as a refusal does. */
-function voteTally(candidate: Member, managers: readonly Manager[], links: Snapshot['links']): Tally {
+function voteTally(candidate: Member, managers: readonly Manager[], snapshot: Snapshot): Tally {
   const { votesGranted, votesRejected, members } = candidate.raft;
   // Its own vote is listed only once it is on the disk.
   const yes = [candidate.name, ...without(votesGranted, [candidate.name])];
-  const mayStillVote = without(reachedBy(candidate, managers, links), votesRejected);
+  const mayStillVote = without(reachedBy(candidate, managers, snapshot), votesRejected);
   return { yes, no: without(without(members, yes), without(mayStillVote, yes)), members };
 }
 
-export function raftStatus(
-  managers: readonly Manager[],
-  { links, quorum: group }: Pick<Snapshot, 'links' | 'quorum'>,
-  now: Micros,
-): Status {
+export function raftStatus(managers: readonly Manager[], snapshot: Snapshot, now: Micros): Status {
+  const status = countedStatus(managers, snapshot, now);
+  const title = status.text;
+  return assess(snapshot).quorum.backoff.managers.length > 0
+    ? { ...status, text: t`${title}, waiting for TCP` }
+    : status;
+}
+
+function countedStatus(managers: readonly Manager[], snapshot: Snapshot, now: Micros): Status {
   const leader = newestWithRole(managers, 'leader');
   if (leader) {
-    const tally = contactTally(leader, managers, links, now);
+    const tally = contactTally(leader, managers, snapshot, now);
     const [count, total, quorum] = [tally.yes.length, tally.members.length, majorityOf(tally.members.length)];
     const text = isIntroduced('quorum')
       ? t`${count} of ${total} in contact, quorum is ${quorum}`
@@ -82,12 +91,12 @@ export function raftStatus(
   }
   const candidate = newestWithRole(managers, 'candidate');
   if (candidate) {
-    const tally = voteTally(candidate, managers, links);
+    const tally = voteTally(candidate, managers, snapshot);
     const [votes, quorum] = [tally.yes.length, majorityOf(tally.members.length)];
     const detail = t`${plural(votes, { one: '# vote', other: '# votes' })}, needs ${quorum}`;
     return { text: `${candidate.name}: ${detail}`, tally, isHealthy: tally.members.length - tally.no.length >= quorum };
   }
-  const members = group?.members.map(({ machine }) => machine) ?? managers.map(({ name }) => name);
+  const members = snapshot.quorum?.members.map(({ machine }) => machine) ?? managers.map(({ name }) => name);
   const yes = managers.filter((manager) => manager.isMember && isRunning(manager)).map(({ name }) => name);
   const [count, total, quorum] = [yes.length, members.length, majorityOf(members.length)];
   const tally = { yes, no: without(members, yes), members };
@@ -104,7 +113,7 @@ export function refusedDemotion(snapshot: Snapshot): string | null {
   const managers = managersOf(snapshot);
   const leader = newestWithRole(managers, 'leader');
   if (!leader) return null;
-  const tally = contactTally(leader, managers, snapshot.links, snapshot.now);
+  const tally = contactTally(leader, managers, snapshot, snapshot.now);
   // These are the counts after the demotion of one manager that is in contact.
   const [count, total] = [tally.yes.length - 1, tally.members.length - 1];
   const quorum = majorityOf(total);

@@ -27,6 +27,7 @@ export function RaftBand({ layout }: { layout: Layout }): JSX.Element | null {
 
 function hintOf({ from, to, isRaft, state }: Link): string {
   if (!isRaft) return SESSION_HINTS[state];
+  if (state === 'seeking') return t`Raft link between ${from} and ${to}: it works again, but TCP has yet to resend.`;
   return state === 'broken'
     ? t`Raft link between ${from} and ${to}: it is broken.`
     : t`Raft link between ${from} and ${to}: it carries the managers' heartbeats, votes and log entries.`;

@@ -76,11 +76,15 @@ function drawRaftBand(frame: PaintContext, fill: string): void {
     color: raft.hasQuorum ? palette.t2 : palette.danger,
     weight: 600,
   });
-  for (const { from, to, broken } of raft.links) {
+  for (const { from, to, broken, isWaiting = false } of raft.links) {
     const arc = raftArc(positions, view, from, to);
     if (!arc) continue;
     ctx.globalAlpha = 0.6;
-    drawLine(frame, arc, { color: broken ? palette.danger : palette.accent, width: 1.5, isDashed: broken });
+    drawLine(frame, arc, {
+      color: broken ? palette.danger : palette.accent,
+      width: 1.5,
+      isDashed: broken || isWaiting,
+    });
     ctx.globalAlpha = 1;
     if (broken) drawCross(frame, pointAlong(arc, lengthOf(arc) / 2), palette.danger);
   }

@@ -9,7 +9,7 @@ export interface Link {
   /** The two are managers that exchange Raft messages, or would. */
   isRaft: boolean;
   session: Session['state'] | null;
-  /** The state of the Raft link if there is one, and else of the session. */
+  /** The state of the Raft link if there is one, which is `seeking` during TCP's backoff, and else of the session. */
   state: Session['state'];
 }
 
@@ -17,9 +17,10 @@ export interface Link {
 const BACK_TO_FRONT: readonly Session['state'][] = ['broken', 'seeking', 'open'];
 
 export function linksOf({ raft, nodes, leader }: OverviewModel): Link[] {
-  const links = (raft?.links ?? []).map(({ from, to, broken }): Link => {
+  const links = (raft?.links ?? []).map(({ from, to, broken, isWaiting }): Link => {
     const ends = to === leader ? { from: to, to: from } : { from, to };
-    return { ...ends, isRaft: true, session: null, state: broken ? 'broken' : 'open' };
+    const state = isWaiting ? 'seeking' : 'open';
+    return { ...ends, isRaft: true, session: null, state: broken ? 'broken' : state };
   });
   for (const { name, session } of nodes) {
     if (!leader || !session) continue;

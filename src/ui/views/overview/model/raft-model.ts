@@ -2,6 +2,7 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { assess } from '../../../../diagnosis/assessment/assess.ts';
+import { isBackedOff } from '../../../../diagnosis/assessment/backoff.ts';
 import { hasNoRunningManager } from '../../../../diagnosis/assessment/quorum.ts';
 import { isIntroduced } from '../../../../diagnosis/words/introduced-terms.ts';
 import { raftBlockOf } from '../../../../protocol/reachability.ts';
@@ -14,6 +15,8 @@ export interface RaftLink {
   from: string;
   to: string;
   broken: boolean;
+  /** The link works again, and TCP has yet to resend. */
+  isWaiting?: true;
 }
 
 export interface RaftModel {
@@ -40,13 +43,13 @@ export function raftOf(snapshot: Snapshot): RaftModel | null {
     const titles = [stale.cause === 'lost-quorum' && isIntroduced('quorum') ? t`Raft: quorum lost` : unknown];
     return { titles, hasQuorum: false, links: [], isUnframed: false };
   }
-  const { total, needed, group, hasQuorum, term, leader, elected, staleLeader } = quorum;
+  const { total, needed, inContact: up, backoff, hasQuorum, term, leader, elected, staleLeader } = quorum;
   const hasLeader = leader !== null || elected !== null;
-  const up = group.length;
+  const hasMajority = hasQuorum && up >= needed;
   const hidesTerm = term === 'unknown' || !isIntroduced('term');
   const counts = t`Raft: ${up} of ${total} managers, quorum ${needed}`;
   let titles = hidesTerm ? [counts] : [t`Raft: ${up} of ${total} managers, quorum ${needed}, term ${term}`, counts];
-  if (!isIntroduced('quorum')) titles = plainTitles(up, total, hasQuorum, hasLeader);
+  if (!isIntroduced('quorum')) titles = plainTitles(up, total, hasMajority, hasLeader);
   else if (!hasQuorum)
     titles = [t`Raft: quorum lost, ${up} of ${total} managers, ${needed} needed`, t`Raft: quorum lost`];
   else if (!hasLeader && staleLeader)
@@ -55,10 +58,11 @@ export function raftOf(snapshot: Snapshot): RaftModel | null {
   else if (total === 1)
     titles = [...(hidesTerm ? [] : [t`Raft: 1 of 1 manager, term ${term}`]), t`Raft: 1 of 1 manager`];
   else titles.push(t`Raft: ${up} of ${total} managers`);
+  if (backoff.managers.length > 0) titles = [...titles.map((title) => t`${title}, waiting for TCP`), ...titles];
   const isHealthy = hasQuorum && hasLeader && up === total;
   return {
     titles,
-    hasQuorum,
+    hasQuorum: hasMajority,
     links: raftLinks(snapshot),
     isUnframed: total === 1 && hasQuorum && hasLeader,
     isHealthy,
@@ -76,6 +80,7 @@ function plainTitles(up: number, total: number, hasQuorum: boolean, hasLeader: b
 /** Links every leader and candidate with all members, and every follower with the leader that it still believes in. */
 function raftLinks(snapshot: Snapshot): RaftLink[] {
   const { machines, links: faults = [] } = snapshot;
+  const { backoff } = assess(snapshot).quorum;
   const links = new Map<string, RaftLink>();
   const isUp = (machine: MachineView): boolean =>
     !machine.troubles?.paused && isAlive(machine) && machine.cable && machine.raft !== null;
@@ -84,7 +89,9 @@ function raftLinks(snapshot: Snapshot): RaftLink[] {
     const isCut = faults.some((link) => link.cut && [a, b].includes(link.from) && [a, b].includes(link.to));
     const [one, other] = [machineNamed(snapshot, a), machineNamed(snapshot, b)];
     const works = one && other && isUp(one) && isUp(other) && !raftBlockOf(one, other, faults);
-    if (a !== b) links.set(`${from} ${to}`, { from, to, broken: isCut || !works });
+    const broken = isCut || !works;
+    const isWaiting = !broken && isBackedOff(backoff, a, b);
+    if (a !== b) links.set(`${from} ${to}`, { from, to, broken, ...(isWaiting && { isWaiting }) });
   };
   for (const machine of machines) {
     const { name, raft } = machine;
