@@ -189,6 +189,7 @@ export type Refusal =
   | 'push-denied'
   | 'container-verb'
   | 'port-twice'
+  | 'dnsrr-with-mesh'
   | 'depends-on-condition'
   | 'env-not-read'
   | 'misfit'
@@ -202,6 +203,22 @@ export type Refusal =
   | 'yaml-syntax'
   | 'wrong-type'
   | 'undeclared';
+
+/** A constraint that no node meets, and a node's label that resembles the one that it asks for. */
+export interface LabelNearMiss {
+  /**
+   * - `prefixed`: the label's own key begins with `node.labels.` or the like.
+   * - `scope`: it is a node label and the constraint reads the daemon's, or the reverse.
+   * - `unscoped`: the constraint lacks `node.labels.` or `engine.labels.`, or misspells that.
+   * - `case`, `key`: the keys differ in letter case, or in their spelling.
+   */
+  is: 'prefixed' | 'scope' | 'unscoped' | 'case' | 'key' | 'value';
+  constraint: string;
+  /** The label's key and value that the constraint asks for. */
+  wanted: { key: string; value: string };
+  node: string;
+  label: { scope: 'node' | 'engine'; key: string; value: string };
+}
 
 /** A container's full name, and its node. */
 export interface ContainerAt {
@@ -375,6 +392,10 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
   'node-rejoining': { role: NodeView['role']; isHealed?: true; isDown?: true; isBackedOff?: true };
   /** `tasks` have yet to stop. */
   'node-drained': { tasks: number };
+  /** The names of the containers that run on the drained node, and belong to no service. */
+  'drain-leaves-containers': { containers: string[] };
+  /** The subject is the first of the `lost` managers. `added` has become a manager since. */
+  'manager-still-counts': { lost: string[]; added: string; quorum: QuorumFigures };
   /** `lacks` are the global services whose task on it has ended. */
   'node-paused': { lacks: string[] };
   /** `service` has several tasks on another node. */
@@ -509,6 +530,7 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
     crowded?: string[];
     /** No node meets its constraints. Docker's message omits that, as it names only each node's first obstacle. */
     isRuledOut?: true;
+    nearMiss?: LabelNearMiss;
     /** Every node that lacks resources has also reached the limit of replicas per node. */
     isAtLimit?: true;
     /** The task has the spec from before an unfinished update, which may be paused. */
@@ -622,7 +644,8 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
    * A global service has no task, because no node is eligible. A job looks for nodes only when it starts. `unavailable`
    * meets its constraints, and is not Ready and Active.
    */
-  'no-eligible-node': { isJob?: true; unavailable?: string };
+  /** `unmet` are constraints that no node meets: each by itself if there are such, and else all together. */
+  'no-eligible-node': { isJob?: true; unavailable?: string; unmet?: readonly string[]; nearMiss?: LabelNearMiss };
   'scaled-to-zero': Record<never, never>;
   /**
    * `awaits` is a new task that the updater waits for, on a node that is not heard. `isUnreported`: a later command has
@@ -747,6 +770,8 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
   'check-needs-own-name': { name: string };
   'env-not-read': { variables: readonly string[] };
   'port-open-to-all': { address: string; port: number };
+  /** `networks` are all the networks of the service. */
+  'internal-but-published': { networks: string[]; port: number; target: number; protocol: string };
   /** `network` is one of the dependency's. `isDefault`: it is the stack's default network. */
   'no-shared-network': { dependency: string; network: string; isDefault: boolean };
   /** `isAhead`: one of the dependencies has no running task. */

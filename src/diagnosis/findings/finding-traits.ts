@@ -15,6 +15,7 @@ import {
   interruptsStory,
   isUsersOwnFailure,
   judgesRecap,
+  namesMistakenLabel,
 } from './relations.ts';
 import { explainsStory } from './symptoms.ts';
 import { type CaptionRole, DEFAULT_TRAITS, type Derived, type Traits, type YieldsTo } from './traits.ts';
@@ -58,6 +59,8 @@ const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
     captionRole: 'background',
     category: 'availability',
   },
+  'drain-leaves-containers': { harm: 'requested', captionRole: 'warning' },
+  'manager-still-counts': { hasExactStart: true, captionRole: 'warning' },
   'node-paused': { needs: 'api', hasExactStart: true, harm: 'requested' },
   'rotation-blocked': {},
   'demotion-blocked': {},
@@ -70,6 +73,7 @@ const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
     outage: 'tasks',
     failure: 'waiting',
     defersToOther: defersWhileWaiting,
+    outranksStory: namesMistakenLabel,
   },
   unallocated: { needs: 'api', harm: 'tasks', outage: 'tasks', failure: 'waiting', defersToOther: defersWhileWaiting },
   'task-rejected': { needs: 'api', hasExactStart: true, harm: 'tasks', outage: 'tasks', failure: 'repeating' },
@@ -83,7 +87,12 @@ const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
   'not-restarted': { needs: 'api', harm: 'tasks', outage: 'tasks', failure: 'final' },
   'service-finished': { needs: 'api', harm: 'requested' },
   'scaled-to-zero': { needs: 'api', harm: 'requested', captionRole: 'background', category: 'replicas' },
-  'no-eligible-node': { needs: 'api', harm: 'requested', failure: 'service' },
+  'no-eligible-node': {
+    needs: 'api',
+    harm: 'requested',
+    failure: 'service',
+    captionRole: ({ figures }) => ('unmet' in figures ? 'warning' : 'remark'),
+  },
   'update-running': { needs: 'api', harm: 'update' },
   'update-paused': { needs: 'api', hasExactStart: true, harm: 'update', failure: 'service', hidesItsCause: true },
   'update-rolled-back': { captionRole: 'background' },
@@ -123,6 +132,7 @@ const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
   'check-needs-own-name': { captionRole: 'warning', explainsFailingTasks: true },
   'env-not-read': { captionRole: 'warning', explainsFailingTasks: true },
   'port-open-to-all': {},
+  'internal-but-published': { needs: 'api', captionRole: 'warning' },
   'no-shared-network': { captionRole: 'warning', explainsFailingTasks: true },
   'depends-on-ignored': {},
   'image-rebuilt': { captionRole: 'warning', outranksStory: interruptsStory },

@@ -30,6 +30,14 @@ export function defersWhileWaiting(finding: Finding, findings: readonly Finding[
   return isBetweenAttempts(finding, findings) || (!failsRequests(finding) && findings.some(failsRequests));
 }
 
+/** Returns true if the finding shows the label for which an update waits, where the story only quotes the scheduler. */
+export const namesMistakenLabel = ({ subject, figures }: Finding, { phase, parts }: StoryView): boolean =>
+  'nearMiss' in figures &&
+  !parts &&
+  phase.is === 'updating' &&
+  Boolean(phase.unplaced) &&
+  phase.service === subject.name;
+
 const LOAD_CODES: readonly string[] = ['overloaded', 'catching-up', 'caught-up'];
 
 /** Returns true if an overloaded service's requests, or its callers', would also fail with more capacity. */

@@ -143,6 +143,19 @@ export function deployedRule<Code extends FindingCode>(
     });
 }
 
+/**
+ * Dates a note about a service no earlier than the end of the command that has deployed it. The deployment's requests
+ * for the other services would otherwise count as later actions, and make the note old.
+ */
+export function afterDeployment(
+  since: EventRef | null | undefined,
+  { id }: ServiceView,
+  { snapshot }: Situation,
+): RuleReport['since'] {
+  const deployedAt = snapshot.commands?.deployed.find((one) => one.id === id)?.at;
+  return deployedAt !== undefined && deployedAt > (since?.at ?? 0) ? deployedAt : since;
+}
+
 /** `fault` is the key in `MachineRecord.faults` of the event that began it. The severity defaults to `problem`. */
 type FaultReport<Code extends FindingCode> = Pick<RuleReport<Code>, 'key' | 'figures'> & {
   fault: string;

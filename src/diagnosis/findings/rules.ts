@@ -15,15 +15,18 @@ import { crashLoop } from './crash-loop/rule.ts';
 import { dependsOnIgnored } from './depends-on-ignored/rule.ts';
 import { diskFull } from './disk-full/rule.ts';
 import { diskSlow } from './disk-slow/rule.ts';
+import { drainLeavesContainers } from './drain-leaves-containers/rule.ts';
 import { envNotRead } from './env-not-read/rule.ts';
 import { idleTimeout } from './idle-timeout/rule.ts';
 import { imageNotShared } from './image-not-shared/rule.ts';
 import { imageRebuilt } from './image-rebuilt/rule.ts';
+import { internalButPublished } from './internal-but-published/rule.ts';
 import { jobRunning } from './job-running/rule.ts';
 import { joinPending } from './join-pending/rule.ts';
 import { linkDegraded } from './link-degraded/rule.ts';
 import { loginRefused } from './login-refused/rule.ts';
 import { longWaits } from './long-wait/rule.ts';
+import { managerStillCounts } from './manager-still-counts/rule.ts';
 import { managerStopped } from './manager-stopped/rule.ts';
 import { mtuMismatch } from './mtu-mismatch/rule.ts';
 import { nameAsImage } from './name-as-image/rule.ts';
@@ -103,6 +106,8 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'node-removed': nodeRemoved,
   'node-orphaned': nodeOrphaned,
   'node-drained': nodeDrained,
+  'drain-leaves-containers': drainLeavesContainers,
+  'manager-still-counts': managerStillCounts,
   'node-paused': nodePaused,
   'rotation-blocked': longWaits('rotation-blocked'),
   'demotion-blocked': longWaits('demotion-blocked'),
@@ -142,6 +147,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'check-needs-own-name': checkNeedsOwnName,
   'env-not-read': envNotRead,
   'port-open-to-all': portOpenToAll,
+  'internal-but-published': internalButPublished,
   'no-shared-network': noSharedNetwork,
   'depends-on-ignored': dependsOnIgnored,
   'image-rebuilt': imageRebuilt,

@@ -3,6 +3,12 @@ import { docker, joinSwarm, testSentences } from '../../../testing/fixtures/ui/s
 
 testSentences([
   {
+    name: 'a service with dnsrr publishes a port',
+    start: '1+2',
+    moves: [docker('service create -d --name a --endpoint-mode dnsrr -p 8080:80 nginx; true')],
+    says: /needs a virtual IP, so with dnsrr a port can be published only in host mode.*mode=host/s,
+  },
+  {
     name: 'a port has the right form, and is too high',
     moves: [docker('service create -d -p 99999:80 nginx')],
     says: /does not accept the value .?99999:80.*invalid hostPort/,

@@ -130,6 +130,19 @@ export function explainRefusal(
         ],
         'docker network ls',
       );
+    case 'dnsrr-with-mesh':
+      return explain(
+        t`The routing mesh needs a virtual IP, so with \`dnsrr\` a port can be published only in host mode.`,
+        [
+          command === 'docker stack deploy'
+            ? t`Remove \`endpoint_mode: dnsrr\`, or write each port in the long syntax, with \`mode: host\`.`
+            : t`Use \`--endpoint-mode vip\`, or publish each port as \`mode=host,published=PORT,target=PORT\`.`,
+          command === 'docker service update' &&
+            t`If the service publishes a port already, remove that in the same command, with \`--publish-rm TARGET_PORT\`.`,
+          t`A port in host mode is open only on the nodes that run a task, and allows one task per node.`,
+        ],
+        '',
+      );
     case 'second-ingress':
       return explain(
         t`The routing mesh has only one ingress network, so remove the old one first.`,

@@ -32,6 +32,7 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
   ['host-port', /Bind for \S*:(?<name>\d+) failed: port is already allocated/],
   ['host-port', /failed to bind host port for [\d.]+:(?<name>\d+):.*address already in use/],
   ['host-address', /hostip is not supported/],
+  ['dnsrr-with-mesh', /port published with ingress mode can't be used with dnsrr mode/],
   ['no-ingress', /no ingress network is present/],
   ['second-ingress', /ingress network \(\w+\) is already present/],
   ['not-attachable', /network (?<name>\S+) not manually attachable/],

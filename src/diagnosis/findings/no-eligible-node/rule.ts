@@ -5,7 +5,8 @@
 import { isAfter, SECOND } from '../../facts/history/event-ref.ts';
 import { isAvailable, meetsConstraints } from '../../facts/situation/meets-constraints.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
-import { serviceRule } from '../rule.ts';
+import { labelNearMiss, unmetConstraints } from '../../facts/situation/unmet-constraints.ts';
+import { afterDeployment, serviceRule } from '../rule.ts';
 
 /** The orchestrator has created its tasks within this time. */
 const RECONCILED_WITHIN = SECOND;
@@ -35,7 +36,19 @@ export const noEligibleNode = serviceRule<'no-eligible-node'>((service, situatio
   );
   const lostId = causes.find(Boolean)?.subject.id;
   const unavailable = (suitable.find(({ id }) => id === lostId) ?? suitable[0])?.machine;
-  const figures = { ...(isJob(service) && { isJob: true as const }), ...(unavailable && { unavailable }) };
+  const unmet = unmetConstraints(service.constraints ?? [], situation);
+  const nearMiss = labelNearMiss(unmet, situation);
+  const figures = {
+    ...(isJob(service) && { isJob: true as const }),
+    ...(unavailable && { unavailable }),
+    ...(unmet.length > 0 && { unmet }),
+    ...(nearMiss && { nearMiss }),
+  };
   // It is only a note, because 0/0 is the desired state. If something needs it, the failing requests are the problem.
-  return { severity: 'note', since, causes, figures };
+  return {
+    severity: 'note',
+    since: unmet.length > 0 ? afterDeployment(since, service, situation) : since,
+    causes,
+    figures,
+  };
 });

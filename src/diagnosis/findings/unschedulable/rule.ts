@@ -12,6 +12,7 @@ import { predecessorOf, type TaskRecord } from '../../facts/history/task-record.
 import { canTakeTask, meetsConstraints } from '../../facts/situation/meets-constraints.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isRunning } from '../../facts/situation/task-index.ts';
+import { labelNearMiss } from '../../facts/situation/unmet-constraints.ts';
 import { serviceRule } from '../rule.ts';
 
 type Unfit = TaskRecord['unfit'] | undefined;
@@ -66,6 +67,7 @@ export const unschedulable = serviceRule<'unschedulable'>((service, situation, f
   );
   const rival =
     filters.includes('host-ports') && situation.snapshot.services.find((other) => sharesHostPort(service, other));
+  const nearMiss = isOutdated ? undefined : labelNearMiss(service.constraints ?? [], situation);
   return {
     severity: 'problem',
     // Not every refusal has an event, and the history keeps only the newest tasks of a slot.
@@ -87,6 +89,7 @@ export const unschedulable = serviceRule<'unschedulable'>((service, situation, f
       ...(crowded.length > 0 && { crowded: [...new Set(crowded.map(({ node }) => node))] }),
       ...(!filters.includes('constraints') && noNodeMeetsConstraints(unfit, situation) && { isRuledOut: true }),
       ...(!filters.includes('max-replicas') && isAtLimitEverywhere(unfit) && { isAtLimit: true }),
+      ...(nearMiss && { nearMiss }),
       ...(service.isConstrained && { isConstrained: true }),
       ...(isOutdated && { isOutdated }),
       ...(outdated > 0 && { outdated }),

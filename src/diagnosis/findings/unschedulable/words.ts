@@ -2,6 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { SchedulerFilter } from '../../../protocol/reasons.ts';
+import { impossibleText, nearMissRemedy, nearMissText } from '../../words/findings/constraint-words.ts';
 import { activateNode, type Remedy, runCommand, stepsOf } from '../../words/findings/remedy.ts';
 import { constraintRemedy } from '../../words/findings/service-words.ts';
 import { type FindingTextBuilder, type Prevention, sentences } from '../../words/findings/words.ts';
@@ -11,7 +12,7 @@ import { code, shortList } from '../../words/wording.ts';
 
 type Figures = FindingFigures['unschedulable'];
 
-export const words: FindingTextBuilder<'unschedulable'> = ({ subject: { name: service }, figures }) => {
+export const words: FindingTextBuilder<'unschedulable'> = ({ subject: { name: service }, figures, isInStack }) => {
   const { count, error, isGlobal, isRuledOut } = figures;
   const task = taskName(figures.task, figures.node);
   const filters: SchedulerFilter[] = isRuledOut ? [...figures.filters, 'constraints'] : figures.filters;
@@ -28,7 +29,10 @@ export const words: FindingTextBuilder<'unschedulable'> = ({ subject: { name: se
         }),
     cause,
     details: sentences(...details),
-    remedy: remedyFor(service, figures, filters),
+    remedy: [
+      figures.nearMiss && nearMissRemedy(figures.nearMiss, service, isInStack),
+      remedyFor(service, figures, filters),
+    ],
     prevention: (isUpdate) => preventionFor(figures.filters, isUpdate),
   };
 };
@@ -50,6 +54,7 @@ function reasons(figures: Figures, filters: readonly SchedulerFilter[]): string[
     filters.includes('constraints') && shortList(requirementTexts(figures, 'constraint').map((one) => code(one)));
   const resources = filters.includes('resources') && shortList(requirementTexts(figures, 'memory', 'cpus', 'generic'));
   return [
+    figures.nearMiss ? nearMissText(figures.nearMiss) : '',
     drained ? t`Suitable but drained: ${drained}.` : '',
     paused ? t`Suitable but paused: ${paused}.` : '',
     down ? t`Suitable but Down: ${down}.` : '',
@@ -61,16 +66,6 @@ function reasons(figures: Figures, filters: readonly SchedulerFilter[]): string[
     ...(constraints ? requirementTexts(figures, 'constraint').map(impossibleText) : []),
     constraints ? t`Required: ${constraints}.` : '',
   ];
-}
-
-/** Returns an empty string for a constraint that some node could meet. */
-function impossibleText(text: string): string {
-  const constraint = code(text);
-  if (/^node\.role\s*==(?!\s*(manager|worker)\s*$)/i.test(text))
-    return t`${constraint} cannot match: the roles are \`manager\` and \`worker\`.`;
-  return /^(node\.(id|hostname|ip|role|platform\.(os|arch))\s*[=!]|(node|engine)\.labels\.)/i.test(text)
-    ? ''
-    : t`${constraint} needs a key such as \`node.role\`, \`node.hostname\` or \`node.labels.NAME\`.`;
 }
 
 function remedyFor(service: string, figures: Figures, filters: readonly SchedulerFilter[]): Remedy {

@@ -13,7 +13,7 @@ const keepsLogText = (): string =>
 
 function resendText(seconds: number): string {
   const time = duration(seconds);
-  return t`TCP backed off during the outage, so the managers resend only ${time} after the repair.`;
+  return t`TCP backed off during the outage, and resends only ${time} after the repair.`;
 }
 
 export const returnPhases = {

@@ -558,6 +558,33 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
         others.length > 0 && first.some((id) => others.every((ids) => ids.includes(id))),
     };
   },
+  'drain-leaves-containers': ({ subject, figures }, { truth }) => {
+    const containers = [...(truth.machine(subject.name)?.runtime.state.containers.values() ?? [])];
+    return {
+      'the node is drained': truth.node(subject.id)?.spec.availability === 'drain',
+      'they run there, outside any task': figures.containers.every((name) =>
+        containers.some((one) => one.config.name === name && one.state === 'running' && !one.taskId),
+      ),
+    };
+  },
+  'manager-still-counts': ({ figures: { added, quorum } }, { truth }) => ({
+    'the managers are counted rightly': truth.isQuorum(quorum),
+    'a member is out of contact': truth.inContact < truth.members.length,
+    'the new one is a member': truth.isManager(added),
+  }),
+  'internal-but-published': ({ subject, figures: { port } }, { truth }) => {
+    const service = truth.service(subject.id);
+    return {
+      'all its networks are internal':
+        service?.spec.task.networks.every(
+          ({ target }) => truth.manager?.store.get('network', target)?.spec.internal,
+        ) === true,
+      'the routing mesh publishes the port': [
+        ...(service?.endpoint?.ports ?? []),
+        ...(service?.spec.endpoint?.ports ?? []),
+      ].some((one) => one.publishedPort === port && one.publishMode === 'ingress'),
+    };
+  },
   'container-unmanaged': ({ subject, figures: { container } }, { truth }) => ({
     'the container runs there again': truth
       .containers([truth.machine(subject.name)])

@@ -38,6 +38,7 @@ const LASTING: readonly Finding['code'][] = ['quorum-lost', 'no-manager', 'no-le
 const LAYER_OF_FINDING: Partial<Record<Finding['code'], Layer>> = {
   'node-silent': 'managers',
   'manager-stopped': 'managers',
+  'manager-still-counts': 'managers',
   'join-pending': 'managers',
   'demotion-blocked': 'managers',
   'several-swarms': 'managers',
@@ -47,6 +48,7 @@ const LAYER_OF_FINDING: Partial<Record<Finding['code'], Layer>> = {
   'subnet-overlap': 'networks',
   'address-unreachable': 'networks',
   'no-shared-network': 'networks',
+  'internal-but-published': 'networks',
   'port-not-published': 'networks',
   'request-failed': 'networks',
   'requests-failing': 'clients',
