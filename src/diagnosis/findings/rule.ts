@@ -149,11 +149,11 @@ export function deployedRule<Code extends FindingCode>(
  */
 export function afterDeployment(
   since: EventRef | null | undefined,
-  { id }: ServiceView,
+  { stack }: ServiceView,
   { snapshot }: Situation,
 ): RuleReport['since'] {
-  const deployedAt = snapshot.commands?.deployed.find((one) => one.id === id)?.at;
-  return deployedAt !== undefined && deployedAt > (since?.at ?? 0) ? deployedAt : since;
+  const file = snapshot.commands?.file;
+  return file && file.stack === stack && file.at > (since?.at ?? 0) ? file.at : since;
 }
 
 /** `fault` is the key in `MachineRecord.faults` of the event that began it. The severity defaults to `problem`. */

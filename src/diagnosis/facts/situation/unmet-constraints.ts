@@ -13,6 +13,8 @@ const SCOPED_KEY = /^(?<scope>node|engine)\.labels\.(?<key>.+)$/i;
 /** The keys that name no label, but another property of a node. */
 const PROPERTY_KEY = /^node\.(id|hostname|ip|role|platform\.(os|arch))$/i;
 const PREFIX = /^((node|engine)\.)?labels?\./i;
+/** The values with which people mark that a node has something. */
+const YES = /^(true|yes|y|on|1|)$/i;
 
 /** Of several near misses, the one that comes first here is the likeliest. */
 const LIKELIEST_FIRST: readonly LabelNearMiss['is'][] = ['prefixed', 'scope', 'unscoped', 'case', 'key', 'value'];
@@ -65,7 +67,9 @@ function compare(constraint: Constraint, label: Label): Pick<LabelNearMiss, 'is'
   const miss = (is: LabelNearMiss['is']): Pick<LabelNearMiss, 'is' | 'wanted'> => ({ is, wanted: { key, value } });
   if (scope === undefined)
     return `.${key}`.toLowerCase().endsWith(`.${label.key.toLowerCase()}`) ? miss('unscoped') : null;
-  if (label.key === key) return miss(label.scope === scope.toLowerCase() ? 'value' : 'scope');
+  if (label.key === key && label.scope !== scope.toLowerCase()) return miss('scope');
+  if (label.key === key)
+    return isSimilar(value, label.value) || [value, label.value].every((one) => YES.test(one)) ? miss('value') : null;
   if (label.key.replace(PREFIX, '') === key) return miss('prefixed');
   if (label.key.toLowerCase() === key.toLowerCase()) return miss('case');
   // `--label-add disk:ssd` makes a key without a value.

@@ -19,6 +19,8 @@ const MISSES: [label: string, constraint: string, says: RegExp][] = [
   ['dsik=ssd', 'node.labels.disk==ssd', /has the label dsik=ssd, but the constraint asks for the key disk/],
   ['disk:ssd', 'node.labels.disk==ssd', /has the label disk:ssd, but/],
   ['disk=sdd', 'node.labels.disk==ssd', /has the label disk=sdd, but the constraint asks for the value ssd/],
+  ['gpu', 'node.labels.gpu==true', /has the label gpu, but the constraint asks for the value true/],
+  ['disk=nvme', 'node.labels.disk==ssd', /no node suits it\. Required/],
   ['disk=ssd', 'node.label.disk==ssd', /the label on node2 is read as node.labels.disk/],
   ['zone=ssd', 'node.labels.disk==ssd', /^[^.]*\.1 stays Pending, because no node suits it\. Required/],
 ];

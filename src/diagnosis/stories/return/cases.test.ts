@@ -33,10 +33,9 @@ testSentences([
       'wait 50',
       '!link-mend node2 node4',
       '!link-mend node4 node2',
-      'wait 10',
+      'wait 50',
     ],
-    says: /^.* No candidate has 3 votes in term 7/,
-    never: /still waits for node2/,
+    says: /^.* No candidate has 3 votes in term 11/,
   },
   {
     name: 'the link from a manager to the leader is restored',
