@@ -153,7 +153,8 @@ export function afterDeployment(
   { snapshot }: Situation,
 ): RuleReport['since'] {
   const file = snapshot.commands?.file;
-  return file && file.stack === stack && file.at > (since?.at ?? 0) ? file.at : since;
+  const deployedAt = (file?.stack === stack && file?.at) || 0;
+  return deployedAt > (since?.at ?? 0) ? deployedAt : since;
 }
 
 /** `fault` is the key in `MachineRecord.faults` of the event that began it. The severity defaults to `problem`. */

@@ -131,7 +131,8 @@ function returnStory(story: NodeReturn, situation: Situation, found: FindingSet)
       : null;
   const underLeader = (): InProgress | Ended | null =>
     rejoined ? statusAfterRejoin(story, rejoined, steps, hasTasks, situation, found) : arriving();
-  const awaitsMajority = !won && reach.backoff.majorityAt !== null && backoffEnd(story, situation) !== null;
+  const awaitsMajority =
+    !won && !rejoined && reach.backoff.majorityAt !== null && backoffEnd(story, situation) !== null;
   // The first step that applies wins: the hosts boot or TCP keeps a majority apart, the managers elect a leader, and
   // then, under a leader, the nodes are on their way (`arriving`) or have rejoined. With none, the story has no caption,
   // only `lastsUntil`.
