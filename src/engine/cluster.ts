@@ -23,6 +23,7 @@ import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import type { RequestHistory } from '../protocol/request-history.ts';
 import type { RequestRef, TypedRequest } from '../protocol/request-story.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
+import type { ContainerSockets } from '../protocol/sockets.ts';
 import type { Start } from '../protocol/start.ts';
 import type { RequestCount } from '../protocol/story.ts';
 import { type Checkpoint, Checkpointer, stateOf } from './checkpoint.ts';
@@ -50,6 +51,7 @@ import { judgeNode } from './manager/scheduler/judge-node.ts';
 import { Fabric } from './network/flows/fabric.ts';
 import { type FabricState, initialFabric } from './network/flows/flow-state.ts';
 import { loadPayload } from './network/flows/load-generators.ts';
+import { readSockets } from './network/flows/read-sockets.ts';
 import { requestsBetween } from './network/flows/request-tally.ts';
 import type { RequestTap } from './network/flows/request-tap.ts';
 import { ProbePause } from './network/gossip/probe-pause.ts';
@@ -59,7 +61,7 @@ import { sharedEndpointsOf } from './prebuilt-gossip.ts';
 import { complete, type Progress } from './progress.ts';
 import { countMove, finishMove } from './raft-moves.ts';
 import { referenceManager, shownManager } from './reference-manager.ts';
-import type { Container, Image } from './runtime/container.ts';
+import { type Container, type Image, isUp } from './runtime/container.ts';
 import { DataLedger, type DataLedgerState } from './runtime/data-ledger.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialOutsideTrees, OutsideStorage, type OutsideTrees } from './runtime/outside-storage.ts';
@@ -580,6 +582,14 @@ export class Cluster {
     return powered.flatMap(({ runtime }) =>
       [...runtime.state.containers.values()].filter(({ processes }) => processes.length > 0),
     );
+  }
+
+  /** Reads a container's sockets, without changing anything. Returns null unless it is up. */
+  socketsOf(host: string, id: string): ContainerSockets | null {
+    const machine = this.machine(host);
+    const container = machine?.hardwareState.power ? machine.runtime.state.containers.get(id) : undefined;
+    const { state, host: hosts } = this.fabric;
+    return container && isUp(container) ? readSockets(state, container, hosts, this.kernel.now) : null;
   }
 
   listeningPorts(): Map<string, number[]> {

@@ -72,7 +72,18 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
 
 function mergeNetwork(
   before: NetworkView,
-  { flows, loads, sample, failedSample, failedRequest, refusedLogins, traces, requests, ...tables }: NetworkDelta,
+  {
+    flows,
+    loads,
+    sample,
+    failedSample,
+    failedRequest,
+    refusedLogins,
+    programs,
+    traces,
+    requests,
+    ...tables
+  }: NetworkDelta,
 ): NetworkView {
   const merged = Object.entries(tables).map(([name, changes]) => {
     const table = name as NetworkTable;
@@ -91,6 +102,7 @@ function mergeNetwork(
     ...(failedSample !== undefined && { failedSample: failedSample ?? undefined }),
     ...(failedRequest !== undefined && { failedRequest: failedRequest ?? undefined }),
     ...(refusedLogins !== undefined && { refusedLogins: refusedLogins ?? undefined }),
+    ...(programs !== undefined && { programs: programs ?? undefined }),
     ...(traces && { traces }),
     ...(requests && { requests }),
     ...Object.fromEntries(merged),

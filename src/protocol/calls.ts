@@ -56,6 +56,7 @@ import type { ReplayDifference, ReplayReport } from './replay.ts';
 import type { RequestRef, TypedRequest } from './request-story.ts';
 import type { CommandTrace } from './sheet-trial.ts';
 import type { Snapshot } from './snapshot.ts';
+import type { ContainerSockets } from './sockets.ts';
 import type { Start } from './start.ts';
 import type { UserAction } from './undo.ts';
 import type { Verdict } from './verdict.ts';
@@ -264,6 +265,8 @@ export const CALLS = {
   }).answers<{ snapshot: Snapshot }>(),
   /** The settings of the shown simulation. */
   inventory: call({}).answers<{ inventory: Inventory }>(),
+  /** The sockets of a container at the moment that is shown. Null unless it is up. */
+  sockets: call({ host: text, container: text }).answers<{ sockets: ContainerSockets | null }>(),
   'debug-info': call({ host: text, container: text }).answers<DebugInfo>(),
   /** Looks into the programs that run a file with this text, at the moment shown. */
   'file-inside': call({ name: text, text, withVariables: flag }).answers<FileInside>(),

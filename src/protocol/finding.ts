@@ -3,6 +3,7 @@
  * page gets it as a code with parameters (`figures`), and supplies the text. `docs/findings.md` lists the codes.
  */
 
+import type { RequestLines } from './code-lines.ts';
 import type { Difference, Misfit } from './command-report.ts';
 import type { ContainerRefusal, Workload } from './connection-view.ts';
 import type { Decision } from './decision.ts';
@@ -26,6 +27,7 @@ import type { AddressOwners, DropReason } from './network-view.ts';
 import type { Outage, RaftBlock } from './reachability.ts';
 import type { AllocationFailure, SchedulerFilter, TaskRequirement } from './reasons.ts';
 import type { NodeView } from './snapshot.ts';
+import type { Disagreement, LostConnection } from './sockets.ts';
 import type { StaleCause } from './stale-cause.ts';
 import type { QuietEnd, StoreChange } from './story.ts';
 import type { Wait } from './wait.ts';
@@ -284,6 +286,37 @@ export interface OverloadFigures {
 /** The codes under which a long wait is reported. */
 export type WaitCode = 'long-wait' | 'stop-waiting' | 'rotation-blocked' | 'demotion-blocked';
 
+/**
+ * Why a server's task ended. `update`, `scale` and `removal` are changes of the service `name`, and `drain`, `power`
+ * and `daemon` befell the node `name`. Otherwise `name` is the task.
+ */
+export interface TaskEnd {
+  is: 'update' | 'scale' | 'removal' | 'drain' | 'power' | 'daemon' | 'kill' | 'exit' | 'unhealthy' | 'stop';
+  name: string;
+}
+
+/** What a failing program's connections have been doing. `peer` is the task or container at their other end. */
+export type ProgramCause =
+  /** A lasting connection has ended, and no other has replaced it. */
+  | { is: 'lost'; peer: ContainerAt; how: LostConnection['how']; end?: TaskEnd; drop?: DropDetail }
+  /** It waits on a connection whose other end is gone. */
+  | { is: 'broken'; peer: ContainerAt; end?: TaskEnd }
+  /** It waits for an answer, for a packet to be resent, or for a connection to be accepted. */
+  | { is: 'awaits'; peer: ContainerAt | null; address: string; for: 'answer' | 'resend' | 'connection' }
+  | {
+      is: 'calls-fail';
+      address: string;
+      reason: CallFailure;
+      end?: TaskEnd;
+      loopback?: LoopbackMismatch;
+      mismatch?: NameMismatch;
+    }
+  /** It has used none of its open connections. `isLeak`: it went on opening more while others were idle. */
+  | { is: 'unused'; host: string; count: number; isLeak: boolean }
+  /** No connection is involved. `threw`: its code has met this error. */
+  | { is: 'no-call' }
+  | { is: 'threw'; error: string };
+
 interface Explaining {
   /** The ids of the findings for which this one gives the reason. */
   explains: string[];
@@ -298,6 +331,25 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
   'setting-decided': Explaining & { decision: Decision; failsRequests?: true };
   /** The subject is the client's service, or else its host. */
   'login-refused': Explaining & { mismatch: LoginMismatch; by: RefusedLogin['by']; server: Workload['kind'] };
+  /** `isTyped`: a request of the user has met it. `isUncaught`: Node.js ended the program for an error. */
+  'program-failing': Explaining & {
+    task: ContainerAt;
+    symptom:
+      | { is: 'hangs' | 'not-listening' }
+      | { is: 'error'; status: number; log: string }
+      | { is: 'exit'; exitCode: number; log: string; isUncaught: boolean; isRepeating: boolean; isRecent: boolean };
+    /** The line at which the request waits, threw or was answered, or else the `last` that it reached. */
+    place?: { is: keyof RequestLines; file: string; line: number };
+    cause: ProgramCause;
+    isTyped: boolean;
+  };
+  /** `isReplaced`: `other` no longer runs. */
+  'replicas-disagree': Explaining &
+    Pick<Disagreement, 'about' | 'request' | 'status' | 'isTyped'> & {
+      task: ContainerAt;
+      other: ContainerAt;
+      isReplaced: boolean;
+    };
   'swarm-unreadable': { cause: Exclude<StaleCause, 'lost-quorum'>; reason: string; manager: string; wasRead: boolean };
   /** `quorum` is null if no manager can tell the figures. `containers` is null on a watched swarm. */
   'quorum-lost': {

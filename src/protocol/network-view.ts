@@ -12,6 +12,7 @@ import type { DropDetail, HopRule } from './hop-rules.ts';
 import type { RefusedLogin } from './mismatch.ts';
 import type { CallFailure, CallTarget } from './network-call.ts';
 import type { RushHour } from './rush-hour.ts';
+import type { ProgramReports } from './sockets.ts';
 import type { WebRoute } from './web-route.ts';
 
 /** Where a flow begins. */
@@ -391,6 +392,8 @@ export interface NetworkView {
   readonly failedRequest?: FailedRequest | undefined;
   /** The clients whose latest login was refused. Absent: none. */
   readonly refusedLogins?: readonly RefusedLogin[] | undefined;
+  /** Absent until one of the user's own programs has failed. */
+  readonly programs?: ProgramReports | undefined;
   /** The last few finished requests of each kind, oldest first. Absent: none yet. */
   readonly requests?: readonly RequestView[];
   readonly connections: readonly ConnectionView[];

@@ -689,6 +689,7 @@ export type NetworkDelta = { [Table in NetworkTable]?: RowChanges<NetworkView[Ta
     failedSample: FlowView | null;
     failedRequest: FailedRequest | null;
     refusedLogins: NonNullable<NetworkView['refusedLogins']> | null;
+    programs: NonNullable<NetworkView['programs']> | null;
   }
 >;
 

@@ -30,6 +30,7 @@ export function describeFinding(chosen: Finding, findings: readonly Finding[]): 
     lead: symptom,
     rest: hint ? findingTextOf(hint, findings).symptom : reason ? findingTextOf(reason, findings).cause : cause,
     ...caption,
+    ...(reason && !hint && findingTextOf(reason, findings).caption),
     misfit,
     fix: fixes.find(Boolean),
     why: subjectOf(finding),

@@ -36,7 +36,8 @@ export function withSecondLine(
 }
 
 function withReason(text: CaptionText, reason: Finding, findings: readonly Finding[]): CaptionText {
-  return { ...text, rest: findingTextOf(reason, findings).cause, why: subjectOf(reason) };
+  const { cause, caption } = findingTextOf(reason, findings);
+  return { ...text, rest: cause, ...caption, why: subjectOf(reason) };
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
+import { failingProgramYieldsTo, isRecentCrash, roleOfFailingProgram } from './program-failing/traits.ts';
 import {
   answersCommand,
   blamesLoad,
@@ -160,6 +161,12 @@ const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
   'login-refused': {
     captionRole: ({ figures }) => ('by' in figures && figures.by === 'user' ? 'answer' : 'warning'),
   },
+  'program-failing': {
+    captionRole: roleOfFailingProgram,
+    yieldsTo: failingProgramYieldsTo,
+    outranksStory: isRecentCrash,
+  },
+  'replicas-disagree': { captionRole: 'answer' },
   // An unset variable may be why tasks fail. Any other difference only follows the change's summary.
   'stack-differs': {
     captionRole: ({ figures }) => ('is' in figures && figures.is === 'unset' ? 'warning' : 'remark'),

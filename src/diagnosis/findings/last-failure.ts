@@ -11,6 +11,10 @@ export const SHOWN_FOR = 20 * SECOND;
 export const isLatestAttempt = (at: Micros, event: EventId, { history, now }: Situation): boolean =>
   now - at < SHOWN_FOR && (history.lastInput?.id ?? 0) <= event;
 
+/** Like `isLatestAttempt`, for the moment at which a server had a request. That ends before the next one can fail. */
+export const isOfLatestRequest = ({ at, event }: { at: Micros; event: EventId }, situation: Situation): boolean =>
+  isLatestAttempt(at, event, situation) && (situation.snapshot.network?.failedRequest?.at ?? 0) - at < SECOND;
+
 export function lastFailure(situation: Situation): {
   command?: CommandsView['failed'];
   request?: FailedRequest;

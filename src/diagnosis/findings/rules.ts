@@ -51,8 +51,10 @@ import { partition } from './partition/rule.ts';
 import { portBlocked } from './port-blocked/rule.ts';
 import { portNotPublished } from './port-not-published/rule.ts';
 import { portOpenToAll } from './port-open-to-all/rule.ts';
+import { programFailing } from './program-failing/rule.ts';
 import { quorumLost } from './quorum-lost/rule.ts';
 import { raftHeld } from './raft-held/rule.ts';
+import { replicasDisagree } from './replicas-disagree/rule.ts';
 import { requestFailed } from './request-failed/rule.ts';
 import { requestsFailing } from './requests-failing/rule.ts';
 import { rollbackLimited } from './rollback-limited/rule.ts';
@@ -159,6 +161,8 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'command-failed': commandFailed,
   'request-failed': requestFailed,
   'login-refused': loginRefused,
+  'program-failing': programFailing,
+  'replicas-disagree': replicasDisagree,
   'stack-differs': stackDiffers,
   'name-as-image': nameAsImage,
   'long-wait': longWaits('long-wait'),

@@ -8,10 +8,13 @@ import type { StoryView } from '../../protocol/story.ts';
 export const reasonFor = ({ id }: Finding, findings: readonly Finding[]): Finding | undefined =>
   findings.find(({ figures }) => 'explains' in figures && figures.explains.includes(id));
 
-/** Returns the note that is the reason why the user's request was answered with an error. */
+/** Returns the note that is the reason why the user's request, or one of their loop, got a wrong answer or none. */
 export function reasonForReply({ status, run }: TypedRequest, findings: readonly Finding[]): Finding | undefined {
   const services = status >= 400 ? run.answers.map(([container]) => container.split('.')[0]) : [];
-  return findings.find(({ subject, figures }) => 'failsRequests' in figures && services.includes(subject.name));
+  return (
+    findings.find(({ subject, figures }) => 'failsRequests' in figures && services.includes(subject.name)) ??
+    findings.find(({ since, figures }) => 'isTyped' in figures && figures.isTyped && since >= run.since)
+  );
 }
 
 const explainsPartOf = ({ figures }: Finding, { phase, findings }: StoryView): boolean =>

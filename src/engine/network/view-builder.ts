@@ -59,6 +59,8 @@ export class NetworkViewBuilder {
     if (newFailure) next.failedRequest = fabric.state.failedRequest;
     const newLogins = fabric.state.refusedLogins !== next.refusedLogins;
     if (newLogins) next.refusedLogins = fabric.state.refusedLogins;
+    const newReports = fabric.state.programs.reports !== next.programs;
+    if (newReports) next.programs = fabric.state.programs.reports;
     // This needs no flag: a request is noted only when its connection is logged, which sets `newLogs`.
     const { requests } = fabric.state;
     if (requests.list.at(-1) !== next.requests?.at(-1)) next.requests = latestRequests(requests);
@@ -70,8 +72,8 @@ export class NetworkViewBuilder {
     this.connectionsAt = connections.revision;
     this.tracesAt = traces.revision;
     const newSample = next.sample !== this.view.sample;
-    if (changed.size > 0 || newFlows || newLoads || newLogs || newFailure || newLogins || newFormer || newSample)
-      this.view = next;
+    const newEvidence = newFailure || newLogins || newReports;
+    if (changed.size > 0 || newFlows || newLoads || newLogs || newEvidence || newFormer || newSample) this.view = next;
     return this.view;
   }
 

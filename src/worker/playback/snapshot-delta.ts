@@ -121,6 +121,7 @@ function diffNetwork(before: Partial<NetworkView> = {}, after: Partial<NetworkVi
     ...(before.failedSample !== after.failedSample && { failedSample: after.failedSample ?? null }),
     ...(before.failedRequest !== after.failedRequest && { failedRequest: after.failedRequest ?? null }),
     ...(before.refusedLogins !== after.refusedLogins && { refusedLogins: after.refusedLogins ?? null }),
+    ...(before.programs !== after.programs && { programs: after.programs ?? null }),
     ...(after.requests && before.requests !== after.requests && { requests: after.requests }),
     ...(after.traces && before.traces !== after.traces && { traces: after.traces }),
   };

@@ -359,6 +359,7 @@ export class Session {
     editor: ({ editor, question }) => ({ answer: this.#loaded.editors.answer(editor, question) }),
     snapshot: ({ of }) => ({ snapshot: (of ? this.#loaded.travel.worldAt(of) : this.#current.publisher).snapshot() }),
     inventory: () => ({ inventory: this.#loaded.travel.shown.inventory() }),
+    sockets: ({ host, container }) => ({ sockets: this.#loaded.travel.shown.socketsOf(host, container) }),
     moment: () => {
       const { followed } = this.#current;
       const { now, eventCount } = followed?.snapshot ?? this.#loaded.travel.shown.snapshot();

@@ -3,7 +3,7 @@
  * any request do: for 20 s, or until the user's next attempt.
  */
 import { SHOWN_FOR } from '../../diagnosis/findings/last-failure.ts';
-import { reasonFor } from '../../diagnosis/findings/symptoms.ts';
+import { reasonFor, reasonForReply } from '../../diagnosis/findings/symptoms.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import type { LastAction } from '../../protocol/last-action.ts';
 import type { TypedRequest } from '../../protocol/request-story.ts';
@@ -23,7 +23,8 @@ export class CopiedFindings {
   constructor(request: TypedRequest, copy: World, original: World) {
     const { findings } = diagnose(copy, copy.snapshot());
     const own = findings.filter(({ code }) => ABOUT_REQUEST.includes(code));
-    const reasons = own.flatMap((one) => reasonFor(one, findings) ?? []);
+    const all = [...own.map((one) => reasonFor(one, findings)), reasonForReply(request, findings)];
+    const reasons = new Set(all.filter((one) => one !== undefined));
     const { now, typedRequest, commands } = original;
     this.request = request;
     // No Why can open the events of a copy.

@@ -9,8 +9,11 @@ import type { Explanation, FindingTextBuilder } from '../../words/findings/words
 import { explainMismatch } from '../../words/mismatches/mismatch-text.ts';
 import { addressName, staleAddressText } from '../../words/names.ts';
 import { dropDetailText, dropReasonText } from '../../words/reasons.ts';
+import { reasonFor } from '../symptoms.ts';
 
-export const words: FindingTextBuilder<'requests-failing'> = ({ subject: { name: service }, figures }, cause) => {
+export const words: FindingTextBuilder<'requests-failing'> = (finding, cause, findings) => {
+  const { figures } = finding;
+  const { name: service } = finding.subject;
   const { from, target, detail } = figures;
   const port = String(figures.port);
   // The node for the suggested `curl`: where the packet was dropped or entered, or else this host.
@@ -20,6 +23,7 @@ export const words: FindingTextBuilder<'requests-failing'> = ({ subject: { name:
   const stale = cause || detail ? '' : staleAddressText(figures.owners, from);
   const isExplained =
     cause ||
+    reasonFor(finding, findings) ||
     stale ||
     figures.refusal ||
     figures.reason === 'overloaded' ||

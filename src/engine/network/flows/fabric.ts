@@ -56,12 +56,14 @@ import { refreshEntry } from './idle-timeout.ts';
 import { KeepAlive } from './keep-alive.ts';
 import { type ClientTargets, LoadGenerators, type Responder } from './load-generators.ts';
 import { EMPTY_HEADER, originMachine, pathFrom, startTransit, viewOf } from './packets.ts';
+import { ProgramWatch } from './program-watch.ts';
 import { withLogin } from './refused-logins.ts';
 import { noteUpstream } from './relays.ts';
 import { RequestTap } from './request-tap.ts';
 import { RequestTraces } from './request-traces.ts';
 import { isExhausted, restartAtClient, scheduleRetransmission } from './retransmission.ts';
 import { type HopInfo, routeStep, type StepResult } from './routing.ts';
+import { SocketLog } from './socket-log.ts';
 import { discardUnsent, inOrder, newStream, numberPacket, type Side } from './streams.ts';
 import { Wires } from './wires.ts';
 
@@ -118,6 +120,8 @@ export class Fabric {
   readonly fallback: AddressFallback;
   readonly keepAlive: KeepAlive;
   readonly log: FlowLog;
+  readonly programs: ProgramWatch;
+  private readonly sockets: SocketLog;
   /** Says when to copy the maps of flows and transits, which only saves memory. */
   private readonly renewal = new Renewal();
   /** Caches machines by name and by address. `forgetMachines` clears it. */
@@ -142,6 +146,8 @@ export class Fabric {
     this.fallback = new AddressFallback(kernel, state, this.hops);
     this.keepAlive = new KeepAlive(kernel, this);
     this.log = new FlowLog(state, this.connections, this.traces, this);
+    this.programs = new ProgramWatch(kernel, state, host);
+    this.sockets = new SocketLog(state.sockets, host);
     this.visitors = new Visitors(kernel, state.visitors, (name) => hardware.state.machines[name]?.power ?? true);
     this.loadGenerators = new LoadGenerators(
       kernel,
@@ -209,6 +215,7 @@ export class Fabric {
       openedAt: kernel.now,
       connectedAfter: null,
       answeredBy: null,
+      answeredAt: Number.POSITIVE_INFINITY,
       serverError: null,
       isBadAnswer: false,
       lines: null,
@@ -223,6 +230,7 @@ export class Fabric {
       ipvs: null,
       backend: null,
       server: null,
+      acceptedBy: null,
       destinations: null,
       hops,
       steps: 0,
@@ -236,6 +244,7 @@ export class Fabric {
       state.transits = new Map(state.transits);
     }
     state.flows.set(id, flow);
+    this.programs.called(flow);
     if (origin.kind === 'container') this.traces.asked(flow, payload, kernel.now);
     else this.traces.opened(flow, payload, kernel.now);
     if (flow.traced)
@@ -264,6 +273,7 @@ export class Fabric {
     flow.serves = this.serving;
     flow.hadCost = false;
     flow.lines = null;
+    this.programs.called(flow);
     // An error in an earlier answer says nothing about this request.
     if (payload.keepAlive) flow.serverError = null;
     if (payload.keepAlive && flow.origin.kind !== 'container') this.traces.opened(flow, payload, this.kernel.now);
@@ -286,6 +296,8 @@ export class Fabric {
     const flow = this.state.flows.get(id);
     if (!flow) return;
     this.log.abandoned(flow, this.now);
+    this.sockets.closed(flow, 'client', this.now);
+    if (this.now - flow.askedAt >= PATIENCE) this.noteUnanswered(flow);
     this.forget(flow, closingOutcome(flow, 'closed'));
     if (flow.server) this.notifyServer(flow, { kind: 'hung-up', connection: id });
   }
@@ -356,6 +368,7 @@ export class Fabric {
     const flow = this.state.flows.get(id);
     if (flow?.state !== 'serving') return;
     flow.state = 'back';
+    this.programs.answering(flow, response);
     this.traces.answering(flow, response, this.kernel.now);
     this.sendPacket(flow, 'back', { kind: 'answer', response });
   }
@@ -433,17 +446,21 @@ export class Fabric {
 
   /** Handles a container's exit: resets the connections it served and closes those it opened. */
   containerGone(machine: string, container: string): void {
+    this.programs.exited(machine, container);
     for (const flow of [...this.state.flows.values()]) {
       const { origin, server } = flow;
       if (origin.kind === 'container' && origin.machine === machine && origin.container === container)
         this.close(flow.id);
       else if (server?.machine === machine && server.container === container) this.resetConnection(flow);
     }
+    this.state.sockets.delete(container);
+    this.state.programs.activity.delete(container);
   }
 
   private resetConnection(flow: Flow): void {
     const { server } = flow;
     flow.server = null;
+    flow.serverGone = { at: this.now, by: 'close' };
     const waiting = flow.state === 'serving' || flow.state === 'out';
     if (waiting && server) noteDrop(flow, server.machine, 'app', 'connection reset', { code: 'server-closed' });
     this.sendPacket(flow, 'back', waiting ? { kind: 'refusal', reason: 'connection reset' } : { kind: 'close' });
@@ -458,9 +475,12 @@ export class Fabric {
         if (flow.server?.machine !== machine) this.keepAlive.orphan(flow);
       } else if (flow.server?.machine === machine) {
         flow.server = null;
+        flow.serverGone = { at: this.now, by: 'power' };
         noteDrop(flow, machine, 'app', 'node unreachable', { code: 'powered-off', node: machine });
       }
     }
+    for (const records of [this.state.sockets, this.state.programs.activity])
+      for (const [container, record] of records) if (record.machine === machine) records.delete(container);
   }
 
   // ---- packets
@@ -536,6 +556,7 @@ export class Fabric {
     discardUnsent(this.state, flow);
     const { server } = flow;
     flow.server = null;
+    flow.serverGone ??= { at: this.now, by: 'close' };
     if (server) this.host.notify(server.machine, server.container, { kind: 'hung-up', connection: flow.id });
   }
 
@@ -621,6 +642,7 @@ export class Fabric {
         port: dstPort,
         peer,
       };
+    flow.acceptedBy = flow.server;
     if (sandbox && flow.stream) {
       flow.stream.heardAt = this.now;
       const { listening } = this.host.container(path.machine, sandbox.container)!;
@@ -677,6 +699,7 @@ export class Fabric {
     const { port, peer } = flow.server;
     const { protocol } = flow.target;
     flow.state = 'serving';
+    this.programs.received(flow, transit.content.payload);
     this.traces.tap?.delivered(flow);
     const incoming = { connection: flow.id, request: transit.content.payload, port, protocol, peer, hold: flow.hold };
     this.notifyServer(flow, { kind: 'request', incoming }, transit.cause);
@@ -715,6 +738,7 @@ export class Fabric {
           handler.chunk?.(machine, token, content.body, container),
         );
       else if (content.kind === 'close') {
+        this.sockets.closed(flow, 'server', this.now);
         this.forget(flow, closingOutcome(flow, 'closed by the server'));
         this.notifyClosed(flow, cause);
       }
@@ -761,7 +785,9 @@ export class Fabric {
       event: flow.event,
       ...(flow.hadCost && { hadCost: true }),
     };
+    if (flow.answeredBy === null) this.sockets.connected(flow);
     flow.answeredBy = server?.container ?? '';
+    flow.answeredAt = this.now;
     flow.isBadAnswer = this.reportToLoad(flow, result) && response.status < 500;
     if (response.status >= 500) {
       flow.serverError = response.status;
@@ -806,6 +832,7 @@ export class Fabric {
         }),
       });
     }
+    this.sockets.failed(flow, reason, this.now);
     this.forget(flow, reason);
     // Simplified: the server learns at once that its client is gone. It stays unaware, as a real one does, after an idle
     // timeout and when a stream has timed out.
@@ -863,7 +890,16 @@ export class Fabric {
     if (work) this.traces.tap?.queued(id, work.startedAt ?? this.now, false);
     if (work) noteDrop(flow, server.machine, 'app', 'overloaded', { code: 'still-queued' });
     else if (!flow.dropped) this.blameLastHop(flow);
+    this.noteUnanswered(flow);
     this.kernel.because(flow.event, () => this.failed(flow, 'timed out'));
+  }
+
+  /** Notes that a client has stopped waiting, if the server has its HTTP request. A queue for the CPU is another matter. */
+  private noteUnanswered(flow: Flow): void {
+    const { server, state, title, id } = flow;
+    if (!server || state !== 'serving' || title === '') return;
+    this.sockets.gaveUp(server, this.now);
+    if (!this.host.cpu(server.machine).workOf(server.container, id)) this.programs.unanswered(flow);
   }
 
   /** Attributes a timeout without a known drop to the hop where the packet was last seen. */
@@ -1009,6 +1045,9 @@ export class Fabric {
     return 'end';
   }
 }
+
+/** A client that hangs up sooner than this was not kept waiting. */
+const PATIENCE: Micros = 1_000_000;
 
 /** Most programs listen this soon after their start. */
 const LISTENS_WITHIN: Micros = MINUTE / 4;

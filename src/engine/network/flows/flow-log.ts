@@ -5,11 +5,11 @@ import type { FlowOrigin } from '../../../protocol/network-view.ts';
 import type { FlowResult, ResolveResult } from '../../runtime/sockets.ts';
 import type { FlowRequest } from '../fabric-api.ts';
 import type { NodeNetwork } from '../node-network.ts';
-import type { Sandbox } from '../node-state.ts';
 import { type ConnectionLog, type FlowEnds, flowEnds, hopEndOf } from './connection-log.ts';
 import { type FabricState, type Flow, isReused } from './flow-state.ts';
 import { noteRequest } from './recent-requests.ts';
 import type { RequestTraces } from './request-traces.ts';
+import { exitOf } from './socket-ends.ts';
 import { noteLookup, noteTyped } from './typed-requests.ts';
 
 export interface MachineDirectory {
@@ -74,7 +74,7 @@ export class FlowLog {
   }
 
   private logOutcome(flow: Flow, ends: FlowEnds, result: FlowResult, now: Micros): void {
-    const exit = this.exitOf(flow);
+    const exit = exitOf(flow, this.machines);
     const network = exit?.kind === 'overlay' ? exit.network : null;
     const entry = this.entryOf(flow);
     noteRequest(this.state.requests, flow, result, { entry, network, endedAt: now });
@@ -98,12 +98,5 @@ export class FlowLog {
     if (!remote) return null;
     if (origin.kind === 'host' && remote.address.startsWith('127.')) return origin.machine;
     return this.machines.machineNamed(remote.address)?.name ?? null;
-  }
-
-  /** Returns the interface by which a container's flow left it. */
-  private exitOf({ origin, local }: Flow): Sandbox['interfaces'][number] | undefined {
-    if (origin.kind !== 'container') return undefined;
-    const { interfaces = [] } = this.machines.node(origin.machine).sandboxOf(origin.container) ?? {};
-    return interfaces.find(({ kind, address }) => kind !== 'gateway' && address === local?.address);
   }
 }

@@ -22,6 +22,7 @@ import type {
   PacketStage,
 } from '../../../protocol/network-view.ts';
 import { NO_REQUESTS } from '../../../protocol/request-history.ts';
+import type { ServerGone } from '../../../protocol/sockets.ts';
 import type {
   AppRequest,
   AppResponse,
@@ -36,10 +37,12 @@ import type { Choice } from '../balancer.ts';
 import type { LoadRequest, ReplyTo } from '../fabric-api.ts';
 import type { Destination } from '../node-state.ts';
 import type { ConnectionRecord, FlowEnds } from './connection-log.ts';
+import type { ProgramWatchState } from './program-watch.ts';
 import type { RecentRequests } from './recent-requests.ts';
 import type { RequestHistoryState } from './request-history.ts';
 import { initialTally, type RequestTally } from './request-tally.ts';
 import type { FlowTracing, RequestTrace } from './request-traces.ts';
+import type { SocketRecord } from './socket-log.ts';
 import type { StreamState } from './streams.ts';
 import type { TypedRequests } from './typed-requests.ts';
 
@@ -135,6 +138,8 @@ export interface Transit {
   message: number | null;
   /** Its place in a stream. */
   sequence?: number;
+  /** When it is next sent again, once it has been lost. Only `readSockets` reads it. */
+  resendAt?: Micros;
 }
 
 /** One TCP connection, datagram or ping, with its current request. */
@@ -185,6 +190,8 @@ export interface Flow {
   connectedAfter: Micros | null;
   /** The container that has answered last; empty for any other server. Null before the first answer. */
   answeredBy: string | null;
+  /** When the last answer arrived. Infinite before the first. */
+  answeredAt: Micros;
   /** The last status of 500 or more on this connection. */
   serverError: number | null;
   /** A visitor did not get the expected page, although the status is below 500. */
@@ -217,6 +224,11 @@ export interface Flow {
   backend?: Choice | null;
   /** The container that accepted the connection, and the peer address it sees. */
   server: { machine: string; container: string; task: string | null; port: number; peer: CallEnd } | null;
+  /** Like `server`, but it stays when that has gone. Only observers read these three. */
+  acceptedBy: Flow['server'];
+  serverGone?: ServerGone;
+  /** The current request, if it is traced and the user's own program has it. */
+  request?: AppRequest;
   /** The destinations that IPVS chose from. Only the history of requests reads them. */
   destinations: readonly Destination[] | null;
   hops: Hop[];
@@ -289,6 +301,9 @@ export interface FabricState {
   failedRequest?: FailedRequest | undefined;
   failedCall?: FailedRequest | undefined;
   refusedLogins?: readonly RefusedLogin[] | undefined;
+  /** By the container's id. */
+  sockets: Map<string, SocketRecord>;
+  programs: ProgramWatchState;
   typed: TypedRequests;
   tally: RequestTally;
   history: RequestHistoryState;
@@ -312,6 +327,8 @@ export function initialFabric(): FabricState {
     formerAddresses: new Map(),
     traces: [],
     requests: { count: 0, list: [], samples: { typed: [], load: [], internal: [], troubled: [] } },
+    sockets: new Map(),
+    programs: { activity: new Map(), answers: [] },
     typed: { latest: null, lookup: null },
     tally: initialTally(),
     history: { ...NO_REQUESTS, groups: [] },

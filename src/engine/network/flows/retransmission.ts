@@ -28,6 +28,7 @@ export function scheduleRetransmission(kernel: Kernel, flow: Flow, transit: Tran
     return false;
   const base = transit.path ? SYN_RETRANSMIT : RETRANSMIT;
   const wait = Math.min(base * 2 ** (transit.attempts - 1), LONGEST_WAIT);
+  transit.resendAt = kernel.now + wait;
   kernel.schedule(wait, 'flow.again', 'world', transit.id, transit.cause);
   return true;
 }

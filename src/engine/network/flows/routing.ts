@@ -741,6 +741,7 @@ function app(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResu
   const server = listenerIn(fabric, path, sandbox);
   if (!server) {
     flow.refusal = fabric.refusalBy(path.machine, sandbox.container, dstPort, protocol);
+    fabric.programs.refused(flow, path.machine, sandbox.container);
     const rule = { code: 'not-listening', address: endText(protocol, dst, dstPort) } as const;
     return fabric.refuse(flow, transit, path, 'app', rule, 'connection refused');
   }

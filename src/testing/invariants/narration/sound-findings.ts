@@ -624,6 +624,16 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
     const traced = end?.kind === 'packet.failed' ? end.data.reason : end?.kind === 'packet.answered' && end.data.status;
     return { 'a request ended so, and then': isLookup || (traced === result && end?.at === since) };
   },
+  'program-failing': ({ figures: { task, symptom, explains } }, { truth, findings }) => ({
+    'that container has failed so': (truth.cluster.snapshot().network?.programs?.failures ?? []).some(
+      (one) => one.server.container === task.container && one.symptom.is === symptom.is,
+    ),
+    'what it explains is listed': explains.every((id) => findings.some((one) => one.id === id)),
+  }),
+  'replicas-disagree': ({ figures: { task, other, about } }, { truth }) => ({
+    'they are two containers': task.container !== other.container,
+    'their answers differed so': truth.cluster.snapshot().network?.programs?.disagreement?.about === about,
+  }),
   'login-refused': ({ figures: { mismatch, by, explains } }, { truth, findings }) => ({
     'that server has refused that client': (truth.cluster.snapshot().network?.refusedLogins ?? []).some(
       (one) =>

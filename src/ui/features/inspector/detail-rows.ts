@@ -47,7 +47,7 @@ export interface DetailValue {
 export interface DetailRow {
   name: string;
   values: readonly DetailValue[];
-  style?: 'mono' | 'error';
+  style?: 'mono' | 'error' | 'lines';
 }
 
 export interface DetailRows {

@@ -6,9 +6,11 @@ import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { seekTo } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
+import { useSelectedSockets } from '../../state/selected-sockets.ts';
 import { type DetailRow, detailRowsOf } from './detail-rows.ts';
 import { ImageNote } from './image-note.tsx';
 import { ObjectLink } from './object-link.tsx';
+import { socketRows } from './socket-rows.ts';
 import { SourceButton } from './source-button.tsx';
 
 export function Details({
@@ -20,6 +22,7 @@ export function Details({
   return (
     <>
       <Rows rows={main} />
+      {(inspected.kind === 'task' || inspected.kind === 'container') && <SocketRows />}
       <SourceButton snapshot={snapshot} inspected={inspected} />
       <ImageNote snapshot={snapshot} inspected={inspected} />
       {children}
@@ -40,7 +43,12 @@ export function Details({
   );
 }
 
-const styles = { mono: 'font-mono text-small', error: 'leading-5 text-danger' };
+const styles = { mono: 'font-mono text-small', error: 'leading-5 text-danger', lines: 'flex-col' };
+
+function SocketRows() {
+  const selected = useSelectedSockets();
+  return selected && <Rows rows={socketRows(selected.sockets)} />;
+}
 
 function Rows({ rows }: { rows: readonly DetailRow[] }) {
   return (

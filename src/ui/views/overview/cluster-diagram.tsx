@@ -31,6 +31,7 @@ import { OpenLeader } from './lane/open-leader.tsx';
 import type { Layout } from './layout/layout.ts';
 import { Marks } from './marks/marks.tsx';
 import { CutTargets } from './networks/cut-targets.tsx';
+import { HeldLines } from './networks/held-lines.tsx';
 import { OverviewPort } from './networks/overview-port.tsx';
 import { useNodeInSight } from './node-in-sight.ts';
 import type { Subject } from './use-subject.ts';
@@ -93,6 +94,7 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
         <Walls layout={layout} />
         <g ref={trails} />
       </svg>
+      <HeldLines layout={layout} labels={labels} measure={measure} />
       {hasNetworks && <NetworkNames layout={layout} />}
       {cards.flatMap((card) =>
         card.ports.map((port) => <OverviewPort key={`${card.node.name} ${port.numbers[0]}`} card={card} port={port} />),

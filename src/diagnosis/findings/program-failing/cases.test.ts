@@ -1,0 +1,89 @@
+// @module-tag slow
+import {
+  curl,
+  deployProgram,
+  LISTEN,
+  LOGIN,
+  OWN_PROGRAM_START,
+  POSTGRES,
+} from '../../../testing/fixtures/ui/own-program.ts';
+import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
+
+const CLIENT = `const db = new (require('pg').Client)(${LOGIN}); db.connect();`;
+const IGNORE_ERRORS = "db.on('error', () => {});";
+const QUERY = "app.get('/', async (_, response) => response.json(await db.query('SELECT 1')));";
+const COUNT = "app.get('/', async (_, response) => response.json(await db.incr('n')));";
+const POOL = `const db = new (require('pg').Pool)({ ...${LOGIN}, max: 3 });`;
+const LEAK = "app.get('/', async (_, response) => response.json(await (await db.connect()).query('SELECT 1')));";
+
+const withPostgres = (...lines: string[]): string[] => deployProgram([...lines, LISTEN], { db: POSTGRES });
+const withRedis = (...lines: string[]): string[] => deployProgram(lines, { db: 'redis:7' });
+
+testSentences(
+  [
+    {
+      name: 'a drain of the database crashes its client',
+      moves: [...withPostgres(CLIENT, QUERY), docker('node update --availability drain node2'), 'wait 30'],
+      says: /^shop\.1 crashed with an unhandled error\. .* connection to db\.1, which broke when node2 was drained\./,
+    },
+    {
+      name: 'a request waits on a connection to a node without power',
+      moves: [...withPostgres(CLIENT, IGNORE_ERRORS, QUERY), '!power-off node2', 'wait 1', curl()],
+      says: /^Requests to shop\.1 wait at line 4 of app\.js\. It waits on an old connection to db\.1, which broke when node2 lost power\./,
+    },
+    {
+      name: 'a client never reconnects after an update',
+      moves: [...withPostgres(CLIENT, IGNORE_ERRORS, QUERY), docker('service update -d --force db'), 'wait 30', curl()],
+      says: /^shop\.1 fails with HTTP 500 at line 4 of app\.js\..* broke when db was updated, and it has opened no new connection\./,
+    },
+    {
+      name: 'an error that has nothing to do with the lost connection',
+      moves: [
+        ...withPostgres(CLIENT, IGNORE_ERRORS, "app.get('/', (request) => request.user.name);"),
+        docker('service update -d --force db'),
+        'wait 30',
+        curl(),
+      ],
+      says: /^shop\.1 fails with HTTP 500 at line 4 of app\.js\. The error is “TypeError/,
+      never: /no new connection/,
+    },
+    {
+      name: 'the background clients exhaust a pool',
+      moves: [...withPostgres(POOL, LEAK), 'clients 2', 'wait 30'],
+      says: /^Requests to shop\.1 wait at line 3 of app\.js\. It holds 3 connections to db and uses none, because they were never released/,
+      never: /cause is unknown/,
+    },
+    {
+      name: 'a handler without a response, beside a pool that is in order',
+      moves: [
+        ...withPostgres(POOL, QUERY, "app.get('/none', () => {});"),
+        'node1: for i in 1 2 3; do curl -s node1:8080 & done; wait',
+        curl('/none'),
+      ],
+      says: /^shop\.1 sends no response after line 4 of app\.js\. It waits for no other service/,
+      never: /never released/,
+    },
+    {
+      name: 'a client with the default host keeps the program from listening',
+      moves: [
+        ...withRedis(
+          "const db = require('redis').createClient();",
+          IGNORE_ERRORS,
+          `db.connect().then(() => { ${LISTEN} });`,
+        ),
+        curl(),
+      ],
+      says: /^shop\.1 runs, but listens on no port yet\. It keeps calling localhost:6379, .* instead of db\./,
+    },
+    {
+      name: 'a client queues its commands after a scale-down',
+      moves: [
+        ...withRedis("const db = new (require('ioredis'))('redis://db');", COUNT, LISTEN),
+        docker('service scale -d db=0'),
+        'wait 15',
+        curl(),
+      ],
+      says: /^.* Its calls to db:6379 began to fail when db was scaled down\./,
+    },
+  ].map((one) => ({ ...one, start: OWN_PROGRAM_START })),
+);
