@@ -195,3 +195,12 @@ test('a number in a request is a value, unless the Engine API has a number there
     { kind: 'request', at: 5, request: { ...request, body: body('placeholder1', 'placeholder2') } },
   ]);
 });
+
+test('a password of a withheld env file is replaced inside what is included', () => {
+  const file = 'redis-server --requirepass «Dachs-31»; login «Otter 77»; title Party';
+  const files = {
+    '.env': 'TITLE=Party\nURL=redis://:Dachs-31@cache\nADMIN_PASSWORD="Otter 77"\n',
+    'a.sh': written(file),
+  };
+  expect(starred(masked({ files }, {}, [written(file)]).files['a.sh'])).toBe(shown(file));
+});

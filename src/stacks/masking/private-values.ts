@@ -144,6 +144,7 @@ export class PrivateValues {
         reach,
         (text) => this.#isPrintedAnyway(text),
         (text) => this.isKnown(text),
+        (text) => included.has(text) || this.#leaves(text, { kind: 'value' }),
       );
       return (reach === 'whole' ? wholeOccurrences : printedOccurrences)(repeated);
     };

@@ -1,4 +1,5 @@
 /** Lists the ways in which other texts repeat a private value. */
+import { holdsCredential } from '../../lib/credential-names.ts';
 import { spellingsOf } from './occurrences.ts';
 import { splitSetting } from './place.ts';
 
@@ -34,13 +35,14 @@ const isShort = (value: string, isSecret = false): boolean =>
 
 /**
  * Returns what each spelling stands for. A known word is never replaced, because the gaps would give the value away.
- * Nor is a line of known words, such as `replicas: 3`.
+ * Nor is a line of known words, such as `replicas: 3`, or a file's password that `leaves` in a place of its own.
  */
 export function repetitionsOf(
   values: Iterable<readonly [string, Found]>,
   reach: Reach,
   isKnown: (word: string) => boolean,
   hasKnownWords: (line: string) => boolean,
+  leaves: (value: string) => boolean,
 ): Map<string, Repeated> {
   const [wholes, parts] = [new Map<string, Repeated>(), new Map<string, Repeated>()];
   for (const [value, { isSecret, isLoose, files, keys }] of values) {
@@ -51,12 +53,9 @@ export function repetitionsOf(
       for (const key of keys)
         for (const start of ['=', '="', "='", '==', ' == ', '!=', ' != ', ':', ': ', ': "', ": '", '": "', '":"'])
           wholes.set(key + start + value, { value, skip: key.length + start.length });
-    if (!files)
-      mapUrlPasswords(value, (password) => {
-        if (!isShort(password, true) && !isKnown(password))
-          for (const spelling of spellingsOf(password)) parts.set(spelling, { value, skip: 0 });
-        return password;
-      });
+    for (const password of !files || isSecret ? passwordsIn(value, files !== undefined) : [])
+      if (!isShort(password, true) && !isKnown(password) && !(files && leaves(password)))
+        for (const spelling of spellingsOf(password)) parts.set(spelling, { value, skip: 0 });
     if (reach === 'whole') continue;
     const lines = value.includes('\n') ? value.split(/\s*\n\s*/).filter(({ length }) => length >= 8) : [];
     for (const line of lines) if (isSecret ? !isKnown(line) : !hasKnownWords(line)) parts.set(line, { value, skip: 0 });
@@ -70,6 +69,20 @@ export function repetitionsOf(
     }
   }
   return new Map([...parts, ...wholes]);
+}
+
+/** A line of an env file. Groups: the name, the quote and the value. */
+const SETTING = /^[ \t]*(?:export +)?([\w.-]+) *= *(["']?)(.*?)\2(?: +#.*)?[ \t\r]*$/gm;
+
+/** Returns the passwords of a text's URLs, and of a file's variables. */
+function passwordsIn(text: string, isFile: boolean): string[] {
+  const settings = isFile ? [...text.matchAll(SETTING)] : [];
+  const passwords = settings.flatMap(([, name, , value]) => (holdsCredential('', `${name}=${value}`) ? value! : []));
+  mapUrlPasswords(text, (password) => {
+    passwords.push(password);
+    return password;
+  });
+  return passwords;
 }
 
 /** A URL's password ends at the last `@` before its host. `db:5432/a@b` has a port. */
