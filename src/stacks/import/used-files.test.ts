@@ -77,3 +77,19 @@ test('a repeated import keeps its paths and edits, and takes what it needs now f
 test("a program's files stay, unless it asks otherwise", () => {
   expect(plan({ files: PRIVATE_PROJECT }).start.files).toMatchObject(PRIVATE_PROJECT);
 });
+
+test.each([
+  ['command: [redis-server, --requirepass, Dachs-31]', {}],
+  ['environment: [REDIS_ARGS=--requirepass=Dachs-31]', {}],
+  ['volumes: ["./redis.conf:/redis.conf"]', { 'redis.conf': 'requirepass Dachs-31\n' }],
+])('the .env of a program keeps a password that the stack has in %s, and no other', (setting, more) => {
+  const files = {
+    's.yml': `${web('build: app')}  cache:\n    image: redis\n    ${setting}\n`,
+    'app/Dockerfile': 'FROM node:26\nCOPY . .\nCMD ["node", "app.js"]\n',
+    'app/app.js': 'const { URL, API_TOKEN } = process.env;',
+    'app/.env': 'URL=redis://:Dachs-31@cache\nAPI_TOKEN=Dachs\n',
+    ...more,
+  };
+  const { start } = plan({ files, onlyUsed: true, buildsCode: true });
+  expect(start.files['app/.env']).toMatch(/:Dachs-31@cache.*API_TOKEN=.?placeholder/s);
+});

@@ -47,10 +47,15 @@ export function usedFiles(
   const leftOutTexts = new Map<string, string>();
   const withheld = new Map<string, Reader[]>();
   const names: Omit<LeftOut, 'texts'> = { unused: [], ignored: [], credentials: [], placeholders: [], variables: [] };
+  const stackTexts = [
+    ...loaded.specs.flatMap(({ TaskTemplate }) => {
+      const { Env = [], Command = [], Args = [] } = TaskTemplate.ContainerSpec ?? {};
+      return [...Env, ...Command, ...Args];
+    }),
+    ...[...project.files].flatMap(([key, text]) => (whole.has(key) ? text : [])),
+  ];
   const stackValues = new Set(
-    loaded.specs
-      .flatMap(({ TaskTemplate }) => TaskTemplate.ContainerSpec?.Env ?? [])
-      .map((entry) => entry.replace(/^.*?=/, '')),
+    stackTexts.flatMap((text) => [text.trim(), text.replace(/^.*?=/, ''), ...text.split(/[\s"'=;]+/)]),
   );
   /** Takes any file, but finds variables only in a `.env` that a build copies along with code that names them. */
   const codeVariables = (key: string, text: string): CodeVariables['values'] => {
