@@ -31,7 +31,11 @@ export const isNodeName = (host: string, { machines }: Snapshot): boolean =>
   machines.some(({ name, address }) => host === name || host === address);
 
 /** Returns them oldest first. Of the reads of one address, only the latest is among them. */
-export function ownRequestsOf({ world, run, copiedInputs = [] }: TestOrder): OwnRequest[] {
+export function ownRequestsOf({
+  world,
+  run,
+  copiedInputs = [],
+}: Pick<TestOrder, 'world' | 'run' | 'copiedInputs'>): OwnRequest[] {
   const inputs = [...(run?.inputs ?? []), ...copiedInputs];
   const snapshot = world.snapshot();
   const { stack, at: deployedAt = 0 } = snapshot.commands?.file ?? {};

@@ -124,3 +124,23 @@ test('a terminal loses the withheld values that it has printed, and keeps its co
     expect.stringMatching(/^placeholder\d$/),
   ]);
 });
+
+test('the simulated login is no text of the user, and the replay repeats a read that needs a withheld value', async () => {
+  const files = {
+    'stack.yml':
+      'services:\n  web: { image: "ann/notes:1", build: ., ports: ["81:3000"], environment: [MODE=Dachs-31] }\n',
+    Dockerfile: 'FROM node:26\nCOPY app.js .\nCMD ["node", "app.js"]\n',
+    'app.js': `const works = (url) => url === '/' || process.env.MODE.includes('-');
+require('http').createServer((q, r) => r.writeHead(works(q.url) ? 200 : 500).end()).listen(3000);`,
+  };
+  const call = connect();
+  const { plan } = await call({ call: 'read-import', files, nodes, onlyUsed: true, buildsCode: true });
+  await call({ call: 'load', start: plan.start, paused: true });
+  for (const command of [...plan.buildCommands, 'sleep 10', 'curl node1:81/api/notes'])
+    await call({ call: 'run', host: 'node1', command });
+  const { contents } = await call({ ...share, call: 'list-texts' });
+  expect(contents.flatMap(({ kind, beginsTicked }) => (beginsTicked ? [] : kind))).toEqual(['variable', 'request']);
+  const privateValues = contents.flatMap(({ id, beginsTicked }) => (beginsTicked ? id : []));
+  const { differences } = await call({ ...share, call: 'compare-shared', run: '', privateValues });
+  expect(differences).toEqual([{ code: 'answer', port: 81 }]);
+});

@@ -10,6 +10,7 @@ import { Placeholders } from '../../stacks/masking/masks.ts';
 import { type Options, PrivateValues, type Row, type StandIn } from '../../stacks/masking/private-values.ts';
 import { type SavedWork, suggester } from './first-ticks.ts';
 import { packagesRow } from './packages-row.ts';
+import { simulatedLoginsIn } from './simulated-logins.ts';
 
 /** The hosts of a scenario are in this network or have a name, unless they copy real ones. */
 const SIMULATED_ADDRESS = /^(192\.168\.99\.|127\.|[a-z][\w-]*(:|$))/i;
@@ -86,7 +87,7 @@ export class OwnTexts {
 }
 
 export const madeUpIn = (work: SavedWork): string[] =>
-  [...madeUpByImport(work), ...tokensIn(work)].map((text) => text.trim());
+  [...madeUpByImport(work), ...tokensIn(work), ...simulatedLoginsIn(work)].map((text) => text.trim());
 
 /** The import also takes values from the user's `.env.example`, and those are not made up. */
 function madeUpByImport({ start: { imported, files = {} } }: SavedWork): string[] {

@@ -7,6 +7,7 @@ import { replaySavedSession } from '../../sandbox/replay/replay-session.ts';
 import { ReplayCancelled } from '../../sandbox/replay/slices.ts';
 import { differencesFrom, summarize } from '../../sandbox/saved/outcome.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
+import { ownRequestsOf } from '../../stacks/failure-test/own-requests.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import { type Leaving, sharedWork } from './share.ts';
 
@@ -45,34 +46,39 @@ export async function differencesForRecipient(
     changed.has(name) ? [] : ports.filter(({ protocol }) => protocol === 'tcp'),
   );
   if (host === undefined || world.isLarge) return differences;
-  const [mine, other] = [await answersOf(own, host, ports), await answersOf(theirs, host, ports)];
-  // Another replica may answer if the replay has not been exact.
-  const isSame = (one: CallResult | undefined, two: CallResult | undefined): boolean =>
+  const reads = ownRequestsOf({
+    world: loaded.travel.shown,
+    run: loaded.travel.run,
+    copiedInputs: loaded.routes?.copiedInputs ?? [],
+  });
+  const pages = ports.flatMap(({ published: port }) => {
+    const paths = reads.flatMap((one) => (one.port === port && one.method === 'GET' ? one.path : []));
+    return [...new Set(['/', ...paths])].map((path) => ({ port, path }));
+  });
+  const [mine, other] = [await answersOf(own, host, pages), await answersOf(theirs, host, pages)];
+  // Another replica may answer if the replay has not been exact. The other pages show the data of withheld requests.
+  const isSame = (path: string, one: CallResult | undefined, two: CallResult | undefined): boolean =>
     !one?.ok ||
     (two?.ok === true &&
       one.response.status === two.response.status &&
-      (one.response.body === two.response.body ||
+      (path !== '/' ||
+        one.response.body === two.response.body ||
         (report.match !== 'exact' && !/placeholder\d/.test(two.response.body))));
-  return [
-    ...differences,
-    ...ports.flatMap(({ published: port }, at) =>
-      isSame(mine[at], other[at]) ? [] : { code: 'answer' as const, port },
-    ),
-  ];
+  const differing = new Set(pages.flatMap(({ port, path }, at) => (isSame(path, mine[at], other[at]) ? [] : port)));
+  return [...differences, ...[...differing].map((port) => ({ code: 'answer' as const, port }))];
 }
 
-/** Asks each port for its front page. */
 async function answersOf(
   trial: Trial,
   host: string,
-  ports: readonly { published: number }[],
+  pages: readonly { port: number; path: string }[],
 ): Promise<(CallResult | undefined)[]> {
-  const request = { protocol: 'http', method: 'GET', path: '/', host, headers: {}, body: '' } as const;
-  const ids = ports.map(({ published: port }) =>
+  const request = { protocol: 'http', method: 'GET', host, headers: {}, body: '' } as const;
+  const ids = pages.map(({ port, path }) =>
     trial.world.openConnection('outside', {
       kind: 'connect',
       target: { host, port, protocol: 'tcp' },
-      request,
+      request: { ...request, path },
       timeoutMs: TIMEOUT_MS,
     }),
   );

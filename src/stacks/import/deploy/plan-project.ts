@@ -125,8 +125,10 @@ export const loginCommand = ({ domain, user }: { domain: string; user: string })
   `docker login -u ${user}${domain === 'docker.io' ? '' : ` ${domain}`}`;
 
 /** A simulated registry takes any password. */
+export const SIMULATED_PASSWORD = 'secret';
+
 export const simulatedLogin = (login: { domain: string; user: string }): string =>
-  `echo secret | ${loginCommand(login)} --password-stdin`;
+  `echo ${SIMULATED_PASSWORD} | ${loginCommand(login)} --password-stdin`;
 
 function loginNeed(builds: readonly Build[], { isLoggedIn }: Surroundings): ProjectNeed | undefined {
   const login = loginsFor(builds).find(({ domain }) => !isLoggedIn(domain));
