@@ -18,6 +18,7 @@ export interface Attempt extends Request {
   /** A `form` was filled in with made-up values. A request of the user's is `earlier` if its own moment is of no use. */
   source: 'form' | 'user' | 'earlier';
   port: number;
+  headers: CallRequest['headers'];
   body: string;
   /** That of the answer, or of a form's page afterwards if that fails. Null: there was no answer. */
   status: number | null;
@@ -51,6 +52,7 @@ export async function attempt(
     method: request.method,
     path: target.path,
     port: target.port,
+    headers: request.headers,
     body: request.body,
     status,
     reaches: reachedBy(result.flow, snapshot).add(target.serviceId),

@@ -21,6 +21,7 @@ import { mayBeSilent } from './code-lines.ts';
 import { filesInContainers } from './container-files.ts';
 import { type Marker, writeMarkers, writtenMarkers } from './data-markers.ts';
 import type { OwnRequest } from './own-requests.ts';
+import type { Request } from './page/page-call.ts';
 import { type Observation, STEP, watchPlan } from './plan-watch.ts';
 import { findRoutes, isBroken, type Route, send, works } from './routes.ts';
 import type { StackPlaces } from './stack-places.ts';
@@ -70,6 +71,8 @@ export interface Baseline extends TestSettings {
   visit: Pick<Visit, 'answered' | 'gaps'>;
   /** The pages' forms, which only the checklist submits, on a copy of its own. It adds the user's requests. */
   attempts: readonly Attempt[];
+  /** The writes among them that only the program's memory keeps. */
+  keptInMemory?: readonly Request[];
 }
 
 /** A port that does not answer at first is tried again after this time. */

@@ -146,3 +146,13 @@ test('its note gives no status for a database, and has words for a call of which
   const plain = await deployed(page('Hello'), cache);
   expect((await plain.answers()).note).toMatch(/ :6379\b(?! \()/);
 });
+
+test("the data's promise stays open while a form's text is kept only in the program's memory", async () => {
+  const routes = `const names = [];
+app.get('/', () => [200, '<form method="post" action="/add"><input name="name"></form>' + names]);
+app.post('/add', (body) => [201, String(names.push(body))]);`;
+  const volume = 'volumes:\n  up: { driver_opts: { type: nfs, o: addr=192.168.99.50, device: ":/srv/up" } }\n';
+  const stack = await deployed(routes, `  files:\n    image: nginx\n    volumes: ["up:/up"]\n${volume}`);
+  const { verdicts } = await stack.check();
+  expect(verdicts[2]).toMatchObject({ state: 'open', note: expect.stringMatching(/`POST \/add`.*memory/) });
+});

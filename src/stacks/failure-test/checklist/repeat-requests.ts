@@ -11,6 +11,7 @@ import { filesInContainers } from '../container-files.ts';
 import type { OwnRequest } from '../own-requests.ts';
 import type { Route } from '../routes.ts';
 import type { TestOrder } from '../test-order.ts';
+import { writesKeptInMemory } from './memory-writes.ts';
 
 /** A cluster that is still disturbed after this time says nothing about the program. */
 const SETTLING = 60 * SECOND;
@@ -42,7 +43,8 @@ export async function withOwnRequests(baseline: Baseline, order: TestOrder): Pro
     }
   }
   const looseFiles = new Map([...baseline.looseFiles, ...(present ? filesInContainers(present) : [])]);
-  return { ...baseline, attempts, looseFiles };
+  const used = { ...baseline, attempts, looseFiles };
+  return { ...used, keptInMemory: await writesKeptInMemory(used) };
 }
 
 const targetOf = ({ host, path, tls }: OwnRequest, entry: Route): Route => ({

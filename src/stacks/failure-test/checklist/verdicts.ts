@@ -66,6 +66,11 @@ export function verdictsOf(plans: readonly Plan[], ran: readonly Experiment[], b
     }
     if (isOpen) return { id, state: 'waiting', note: '', standIns };
     if (all[0]) return { id, state: 'open', note: all[0].failure.excuse!, standIns };
+    const unstored = id === 'data' && shortList((baseline.keptInMemory ?? []).map(callText));
+    if (unstored) {
+      const note = t`The data of ${unstored} reaches no database or file. It stays in one task's memory, and ends with it.`;
+      return { id, state: 'open', note, standIns };
+    }
     const empty = id === 'data' ? emptyStores(baseline) : [];
     if (empty.length > 0) {
       const names = namesOf(empty);
