@@ -71,14 +71,16 @@ export function showVerdicts(checklist: Checklist): void {
 export const markedBreach = (state: ChecklistState): Breach | undefined =>
   shownVerdict(state)?.breach ?? (state.checklist ? goalOf(state.checklist)?.breach : undefined);
 
-/** Returns a file of the tested project that the editor now has with another text. */
-function editedFile({ checklist }: ChecklistState, workspace: WorkspaceState): string | undefined {
+/** Returns a file of the tested project that the editor now has with another text, or no longer has. */
+export function editedFile({ checklist }: ChecklistState, workspace: WorkspaceState): string | undefined {
   if (checklist?.host !== workspace.host) return undefined;
   return Object.entries(checklist.project).flatMap(([file, text]) => {
     const name = nameIn(workspace.folder, homePath(file));
-    return name !== null && Object.hasOwn(workspace.files, name) && !isSameText(textOf(workspace, name), text)
-      ? name
-      : [];
+    if (name === null) return [];
+    const isEdited = Object.hasOwn(workspace.files, name)
+      ? !isSameText(textOf(workspace, name), text)
+      : workspace.goneFiles.includes(name);
+    return isEdited ? name : [];
   })[0];
 }
 

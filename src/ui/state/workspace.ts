@@ -37,6 +37,8 @@ export interface WorkspaceState extends WorkspacePlace {
   hasColumn: boolean;
   /** The folder's files as they are on the host. */
   files: Readonly<Record<string, string>>;
+  /** The files that it has listed before, and that have since been deleted or renamed. */
+  goneFiles: readonly string[];
   /** The file in front. It need not exist yet. */
   file: string | null;
   /** The column shows the Browser in place of the file. */
@@ -58,6 +60,7 @@ const CLOSED: Omit<WorkspaceState, 'hasColumn'> = {
   host: '',
   folder: '',
   files: {},
+  goneFiles: [],
   file: null,
   showsBrowser: false,
   drafts: [],
@@ -178,7 +181,7 @@ function showPlace(
     request,
     status: '',
     showsBrowser: false,
-    ...(!isAt(place) && { marks: {} }),
+    ...(!isAt(place) && { marks: {}, goneFiles: [] }),
   });
   if (!get().hasColumn) showTab('editor');
 }
@@ -214,7 +217,9 @@ export async function refreshFiles(): Promise<void> {
   const isKept = (name: string): boolean =>
     Object.hasOwn(listing.files!, name) || savedText(before, name) === undefined || draftOf(before, name) !== undefined;
   const shown = before.file !== null && isKept(before.file) ? before.file : Object.keys(listing.files)[0];
-  set({ files: listing.files, file: shown ?? null });
+  const listed = [...before.goneFiles, ...Object.keys(before.files)];
+  const goneFiles = listed.filter((name) => !Object.hasOwn(listing.files!, name));
+  set({ files: listing.files, goneFiles, file: shown ?? null });
 }
 
 // --- editing --------------------------------------------------------------------------------------------------------------
@@ -257,7 +262,12 @@ export function noteMoved(place: WorkspacePlace, file: string, to: string | null
   const neighbour = Object.keys(files)[Math.max(0, Object.keys(before).indexOf(file) - 1)];
   moves++;
   stamp = undefined;
-  set({ drafts, files, ...(shown === file && { file: to ?? neighbour ?? null }) });
+  set({
+    drafts,
+    files,
+    goneFiles: [...get().goneFiles, file],
+    ...(shown === file && { file: to ?? neighbour ?? null }),
+  });
 }
 
 /** Keeps a text as unsaved, even an empty one whose file does not exist. */
