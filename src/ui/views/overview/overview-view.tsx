@@ -27,7 +27,7 @@ import { ClientsBar } from './sidebar/clients-card.tsx';
 import { FileSheet } from './sidebar/file-sheet.tsx';
 import { AddMenu, ServicesBelow } from './sidebar/services-card.tsx';
 import { Sidebar } from './sidebar/sidebar.tsx';
-import { SidebarToggle } from './sidebar/sidebar-toggle.tsx';
+import { CORNER_WIDTH, SidebarToggle } from './sidebar/sidebar-toggle.tsx';
 import { useSubject } from './use-subject.ts';
 
 const ClusterMap = lazyWithRetry(() => import('./map/cluster-map.tsx'));
@@ -61,13 +61,26 @@ export function Overview(): JSX.Element {
       height: pictureHeight,
       measure,
       clients: isStacked ? 'below' : 'left',
+      ...(canFold && { cornerWidth: CORNER_WIDTH }),
     } as const;
     const shown = isFolded ? besideWorkspace(model) : model;
     const layoutWithList = layoutOverview(shown, { ...space, inset: listHeight }, subject.refs);
     // Only a list that was asked for may make the picture scroll.
     const hasList = isAsked || listHeight === 0 || (layoutWithList !== null && layoutWithList.height <= pictureHeight);
     return { layout: hasList ? layoutWithList : layoutOverview(shown, space, subject.refs), hasList };
-  }, [model, width, pictureWidth, pictureHeight, isStacked, isFolded, listHeight, isAsked, measure, subject.refs]);
+  }, [
+    model,
+    width,
+    pictureWidth,
+    pictureHeight,
+    isStacked,
+    canFold,
+    isFolded,
+    listHeight,
+    isAsked,
+    measure,
+    subject.refs,
+  ]);
   const list = hasList && width > 0 ? wantedList : null;
   const listInset = list ? listHeight * zoom : 0;
   const backends = list && (

@@ -163,6 +163,13 @@ test('the tray names a few tasks without a node, and counts many', () => {
   expect([trayOf(2), trayOf(30)]).toEqual([['web.7', 'web.8'], ['web ×30']]);
 });
 
+test('the tray keeps clear of the buttons in the corner', () => {
+  const steady = testCluster(3, 2, web(6));
+  const tasks = [...steady.tasks, taskOf('web', 0, 7, null, 'pending', steady.now)];
+  const { box } = layoutOf({ ...steady, tasks }, { ...LAPTOP, cornerWidth: 72 }).tray;
+  expect(box.x + box.w).toBe(LAPTOP.width - 72);
+});
+
 test('squares share one queue, below them', () => {
   const cluster = testCluster(3, 2, web(60));
   const taskLoads = cluster.machines.flatMap(({ containers }) => containers.map(({ id }) => ({ container: id })));

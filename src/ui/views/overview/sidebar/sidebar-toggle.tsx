@@ -5,6 +5,9 @@ import type { JSX } from 'react';
 import { IconButton } from '../../../components/button.tsx';
 import { toggleSidebar } from '../../../state/sidebar.ts';
 
+/** The width of the picture's corner that it takes together with Tools. */
+export const CORNER_WIDTH = 72;
+
 export function SidebarToggle({ isFolded }: { isFolded: boolean }): JSX.Element {
   return (
     <IconButton

@@ -21,6 +21,8 @@ export interface Space {
   clients: 'left' | 'below';
   /** The height that an open list of backends takes at the lower edge. */
   inset?: number;
+  /** The width that buttons take in the upper right corner. By default, that of Tools. */
+  cornerWidth?: number;
   measure: Measure;
   /** Set on a projector, where only what is drawn gets any height, and where nothing changes a card's width. */
   projected?: { above: 'arcs' | keyof typeof PLAIN_STRIP; hasPorts: boolean };
@@ -139,7 +141,7 @@ const lanesOf = ({ networks }: ColumnPlan, lastLane: number, pitch: number): Map
 
 function uprightFrame(
   plan: ColumnPlan,
-  { width, height: availableHeight, clients, inset = 0, measure, projected }: Space,
+  { width, height: availableHeight, clients, inset = 0, cornerWidth = 44, measure, projected }: Space,
 ): ColumnFrame | null {
   const { nodes, networks } = plan;
   const count = Math.max(1, nodes.length);
@@ -198,7 +200,7 @@ function uprightFrame(
   const boxes = startOffsets(gaps, left, w).map((x) => ({ x, y: top, w, h: bottom - top }));
   // A waiting task's halo reaches above its line.
   const titleTop = projected?.above === 'title' ? 6 : 0;
-  const title = { x: left, y: titleTop, w: (projected ? right : width - 44) - left, h: EXTRA_HEIGHT.title };
+  const title = { x: left, y: titleTop, w: (projected ? right : width - cornerWidth) - left, h: EXTRA_HEIGHT.title };
   const plainArcTop = top >= 64 ? EXTRA_HEIGHT.title + 1 : 4;
   return {
     isSideways: false,
