@@ -115,3 +115,69 @@ test('the clients leave a registry alone that Build and deploy has added', async
   const { targets } = (await swarm.snapshot()).network!.loads[0]!;
   expect(new Set(targets.map(({ port }) => port))).toEqual(new Set([80]));
 });
+
+const COUNTER = `const http = require('http');
+let visits = 0;
+const never = new Promise(() => {});
+http.createServer(async (request, response) => {
+  if (request.url === '/stuck') await never;
+  if (request.url === '/up') visits++;
+  if (request.url === '/call') await fetch('http://127.0.0.1:3000');
+  response.end();
+}).listen(3000);`;
+
+test('the editor shows what the tasks hold at the moment shown, and only for the text that they run', async ({
+  swarm,
+  page,
+}) => {
+  const note = (name: string | RegExp) => page.locator('.cm-content').getByRole('note', { name });
+  const lineWith = (name: string) => {
+    const label = `[aria-label="${name}"]`;
+    return page.locator(`.cm-line:has(${label}), .cm-line:has(+ .cm-notes-below ${label})`);
+  };
+  await swarm.show({ start: '1+0' });
+  await printed(swarm, `cat > app.js <<'END'\n${COUNTER}\nEND`);
+  await printed(
+    swarm,
+    'docker service create --name app --replicas 2 -p 8080:3000 --mount type=bind,src=$PWD,dst=/app node:26-alpine node /app/app.js',
+  );
+  await button(page, 'Editor').click();
+  await expect(lineWith('all 2: 0')).toHaveText('let visits = 0;');
+  await expect(lineWith('listens')).toHaveText('}).listen(3000);');
+  const { now } = await swarm.snapshot();
+  await printed(swarm, 'curl node1:8080/up; curl -m 2 node1:8080/stuck');
+  await expect(note(/^app\.\d: 1$/)).toHaveCount(1);
+  await expect(note(/^app\.\d: 0$/)).toHaveCount(1);
+  await expect(lineWith('1 waits here')).toContainText('await never');
+  expect(await seriousFindings(swarm, '[data-editor]')).toEqual([]);
+
+  await page.evaluate((seconds) => window.swarmscope.time.look(seconds), now / 1e6);
+  await expect(note('all 2: 0')).toBeVisible();
+  await expect(note('1 waits here')).toHaveCount(0);
+  await page.evaluate(() => window.swarmscope.time.look('now'));
+
+  await printed(swarm, 'sleep 5; curl node1:8080/call');
+  await button(page, 'Follow this request').click();
+  await expect(button(page, 'Back to now').first()).toBeVisible();
+  await expect(note(/^app\.\d: /)).toHaveCount(0);
+  await page.getByRole('slider', { name: 'Playhead' }).press('End');
+  await expect(lineWith('answers 200')).toContainText('response.end()');
+  await expect(lineWith('calls app')).toContainText('await fetch');
+  await button(page, 'Back to now').first().click();
+
+  await expect(note(/^app\.\d: 1$/)).toBeVisible();
+  await textOf(page).click();
+  await page.keyboard.type(' ');
+  await expect(note(/./)).toHaveCount(0);
+  await page.keyboard.press('Backspace');
+  await expect(note(/^app\.\d: 1$/)).toBeVisible();
+
+  await swarm.more('Presentation mode');
+  await button(page, 'Editor').click();
+  await expect(note('listens')).toBeVisible();
+  await expect(note(/^app\.\d: /)).toHaveCount(0);
+  await button(page, 'Show values').click();
+  await expect(note(/^app\.\d: 1$/)).toBeVisible();
+  await button(page, 'Hide values').click();
+  await expect(note(/^app\.\d: /)).toHaveCount(0);
+});

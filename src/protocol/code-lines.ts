@@ -39,6 +39,8 @@ export interface Variable extends CodeLine {
 
 /** What a running program holds. */
 export interface CodeState {
+  /** The lines that have opened its ports. */
+  readonly listens: readonly CodeLine[];
   readonly requests: readonly OpenRequestLines[];
   readonly variables: readonly Variable[];
 }

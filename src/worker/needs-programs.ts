@@ -9,6 +9,7 @@ const SELF_SUFFICIENT: ReadonlySet<PageCall['call']> = new Set([
   'events',
   'examine-text',
   'fault',
+  'file-inside',
   'folder',
   'keep',
   'keep-copy',

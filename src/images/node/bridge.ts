@@ -192,6 +192,8 @@ export interface HostCalls {
 
   /** Returns false if the port is in use. */
   listen(port: number, address: string): boolean;
+  /** Says which line has opened the port. It only observes. */
+  reportListener(port: number, line: CodeLine): void;
   unlisten(port: number): void;
   /** From now on, the messages for this port have `bytes`. */
   readBytes(port: number): void;

@@ -93,7 +93,11 @@ export const node: Program<NodeState> = {
   isBacklogFull: ({ run }) => (run?.waiting?.events.filter(({ kind }) => kind === 'request').length ?? 0) >= BACKLOG,
   codeState({ run }, digests, withVariables) {
     if (!run?.memory || !digests.some((digest) => run.digests.includes(digest))) return undefined;
-    return { requests: Object.values(run.lines), variables: withVariables ? machines().variablesIn(run.memory) : [] };
+    return {
+      listens: Object.values(run.listeners),
+      requests: Object.values(run.lines),
+      variables: withVariables ? machines().variablesIn(run.memory) : [],
+    };
   },
   release: ({ run }) => void (run && release(run)),
 };

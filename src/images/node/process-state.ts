@@ -1,5 +1,5 @@
 import type { Bytes } from '../../lib/bytes.ts';
-import type { OpenRequestLines } from '../../protocol/code-lines.ts';
+import type { CodeLine, OpenRequestLines } from '../../protocol/code-lines.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { GuestEvent, HostCalls, Message } from './bridge.ts';
 import type { Plan } from './command-line.ts';
@@ -51,6 +51,8 @@ export interface Run {
   /** Set while it is busy: the events that wait for it, and its own effects. */
   waiting: { events: GuestEvent[]; effects: Effect[] } | null;
   ports: number[];
+  /** By port, the user's line that has opened it. */
+  listeners: Record<number, CodeLine>;
   /** The ports at which it has ever read bytes, and not HTTP messages. */
   socketPorts: number[];
   /** The connections of its clients. True if one stays open after the answer. */
@@ -82,6 +84,7 @@ export const newRun = (prefix: string, memory: Memory): Run => ({
     cpuTime: 0,
     waiting: null,
     ports: [],
+    listeners: {},
     socketPorts: [],
     served: {},
     awaited: {},

@@ -169,7 +169,11 @@ export class Turn {
         });
         return true;
       },
+      reportListener(port, line) {
+        if (run.ports.includes(port)) run.listeners[port] = line;
+      },
       unlisten(port) {
+        delete run.listeners[port];
         if (run.ports.includes(port)) context.sockets.unlisten(port);
         run.ports = run.ports.filter((other) => other !== port);
       },

@@ -20,7 +20,12 @@ export function fileInside(world: World, file: { name: string; text: string; wit
       : null;
     if (!state) return [];
     const requests = state.requests.filter(({ waits, threw, last }) => isHere(waits ?? threw ?? last));
-    return { name: withoutIds(container.config.name), requests, variables: state.variables.filter(isHere) };
+    return {
+      name: withoutIds(container.config.name),
+      listens: state.listens.filter(isHere),
+      requests,
+      variables: state.variables.filter(isHere),
+    };
   });
   return {
     digests,

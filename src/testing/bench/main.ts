@@ -13,6 +13,7 @@ import { databaseClients } from './database-clients.ts';
 import { deploying } from './deploying.ts';
 import { dragging } from './dragging.ts';
 import { drawing } from './drawing/drawing.ts';
+import { editorMarks } from './editor-marks.ts';
 import { elections } from './elections.ts';
 import { checklist, failureTest } from './failure-test.ts';
 import { features } from './features/features.ts';
@@ -67,6 +68,7 @@ const sections: readonly Section[] = [
   checklist,
   whatIf,
   ownCode,
+  editorMarks,
   databaseClients,
   features,
   ownApplication,

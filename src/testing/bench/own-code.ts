@@ -8,7 +8,7 @@ const PER_SECOND = 50;
 const ROUNDS = 3;
 const RUNS = 20;
 
-const files = {
+export const files = {
   'app/package.json': '{ "dependencies": { "express": "^5.1.0" } }',
   'app/app.js': `const os = require('node:os');
 const app = require('express')();
@@ -19,13 +19,13 @@ app.listen(3000);`,
     'FROM node:26-alpine\nWORKDIR /app\nCOPY . .\nRUN npm install\nEXPOSE 3000\nCMD ["node", "app.js"]\n',
 };
 
+export const deployCommand = (options = ''): string =>
+  `docker build -q -t me/app app && echo pw | docker login -u me --password-stdin && docker push me/app &&
+   docker service create --name app --replicas 10 -p 8080:3000 ${options} me/app && curl -s node1:8080`;
+
 async function deployed(options = ''): Promise<Swarm> {
   const swarm = await createSwarm({ start: '3+2', files });
-  const { exit, screen } = await swarm.run(
-    'node1',
-    `docker build -q -t me/app app && echo pw | docker login -u me --password-stdin && docker push me/app &&
-     docker service create --name app --replicas 10 -p 8080:3000 ${options} me/app && curl -s node1:8080`,
-  );
+  const { exit, screen } = await swarm.run('node1', deployCommand(options));
   if (exit !== 0 || screen.includes('{"visits":1,') !== (options === '')) throw new Error(screen);
   return swarm;
 }

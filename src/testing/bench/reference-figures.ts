@@ -37,6 +37,7 @@ export const targets = {
   ownCodeSpeed: 20,
   ownCodeHourMegabytes: 300,
   ownCodeWhatIfRatio: 2,
+  editorMarksRatio: 1.2,
   /** The same with a query for each request. */
   ownCodeQuerySpeed: 10,
   /** Virtual seconds per second with CPU costs, and the time without any as a multiple of that before the CPU model. */

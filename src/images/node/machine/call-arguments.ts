@@ -49,6 +49,7 @@ const ARGUMENTS: { [Name in keyof HostCalls]: v.GenericSchema<unknown, Parameter
   installed: v.tuple([text, text]),
   packageFolder: v.tuple([text, text]),
   listen: v.tuple([port, v.pipe(text, v.maxLength(64))]),
+  reportListener: v.tuple([port, v.object(place)]),
   unlisten: v.tuple([port]),
   readBytes: v.tuple([port]),
   respond: v.tuple([whole, v.object({ status: upTo(999), ...content })]),

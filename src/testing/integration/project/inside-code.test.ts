@@ -108,6 +108,7 @@ app.listen(3000);`;
     expect(failedRequest?.server?.lines?.waits).toMatchObject({ file: '/app/app.js', line: 43 });
 
     await run('for path in leak leak late; do curl -m 9 node1:8080/$path & done; sleep 1');
+    expect((await inside('app.js'))[0]!.listens).toMatchObject([{ line: 46 }]);
     expect((await inside('app.js'))[0]!.requests.map(numbers).sort()).toEqual(['waits 40', 'waits 43', 'waits 43']);
   });
 });

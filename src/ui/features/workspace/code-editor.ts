@@ -3,6 +3,7 @@
  * edits the workspace's file. `vi` and `vim` get vi's keys; other programs get those of nano's that a browser
  * lets through.
  */
+
 import { acceptCompletion, autocompletion, type CompletionSource, completionKeymap } from '@codemirror/autocomplete';
 import {
   defaultKeymap,
@@ -35,8 +36,10 @@ import { pointAtName } from '../../state/spotlight.ts';
 import { call } from '../../state/worker-client.ts';
 import { pathIn, replaceText, takeRequest, textOf, useWorkspace, type WorkspaceState } from '../../state/workspace.ts';
 import { editorHighlighting, editorTheme } from './editor-theme.ts';
+import { lookInside } from './inside/look-inside.ts';
+import { shownNotes } from './inside/shown-notes.ts';
 import { keyMeanings } from './key-meanings.ts';
-import { isYaml, languageOf } from './languages.ts';
+import { isProgram, isYaml, languageOf } from './languages.ts';
 import { lineMarks, setMarks, shadedLines, shadeLines } from './line-marks.ts';
 import { type EditorActions, paneOf, panes } from './panes.ts';
 import { pointingAtServices } from './service-pointer.ts';
@@ -76,6 +79,7 @@ export async function loadCodeEditor(
     const { sessionNumber } = useCluster.getState();
     panes.set(view, actions);
     const stops = [keepCursorVisible(view), followWorkspace(view)];
+    if (shown.file && isProgram(shown.file)) stops.push(lookInside(view, shown.file));
     return {
       text: () => view.state.doc.toString(),
       focus: () => view.focus(),
@@ -151,6 +155,7 @@ function initialState(shown: WorkspaceState, opened: EditorDocument | undefined,
       highlightActiveLineGutter(),
       lineMarks,
       shadedLines,
+      shownNotes,
       history(),
       drawSelection(),
       bracketMatching(),

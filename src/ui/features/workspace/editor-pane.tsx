@@ -2,6 +2,7 @@
  * Shows the file in front: the editor, its problems and the footer. If `nano` or `vi` has it open, the program saves it,
  * and asks before unsaved changes are discarded.
  */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { EditorDocument, EditorProblem } from '../../../protocol/editor.ts';
@@ -20,6 +21,7 @@ import {
 import { type CodeEditor, isVi, loadCodeEditor } from './code-editor.ts';
 import { FILE_PANEL_ID } from './file-tabs.tsx';
 import { Footer, KeyButton } from './footer.tsx';
+import { ValuesButton } from './inside/private-values.tsx';
 import { LessonSnippets } from './lesson-snippets.tsx';
 import type { EditorActions } from './panes.ts';
 import { Problems } from './problem-list.tsx';
@@ -160,6 +162,7 @@ export function EditorPane({ file, opened, panel, actions }: EditorPaneProps): J
         />
       )}
       <Footer status={status}>
+        <ValuesButton />
         {opened ? (
           <>
             <KeyButton keys={hasViKeys ? 'u' : '^Z'} name={t`Undo`} wide onClick={() => editor.current?.undo()} />

@@ -7,6 +7,8 @@ import type { Extension } from '@codemirror/state';
 
 export const isYaml = (name: string): boolean => /\.ya?ml$/i.test(name);
 
+export const isProgram = (name: string): boolean => /\.[cm]?[jt]s$/i.test(name);
+
 export const isDockerfile = (name: string): boolean => /(^|[/.])(docker|container)file(\.[^/]*)?$/i.test(name);
 
 export function languageOf(name: string): Extension {

@@ -1,4 +1,5 @@
 /** The workspace: a folder's files as tabs, the editor for the one in front, and a footer. */
+
 import { t } from '@lingui/core/macro';
 import { Globe, Minimize2 } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useState } from 'react';
@@ -15,6 +16,7 @@ import { closeWorkspace, pathIn, refreshFiles, setBrowserInColumn, useWorkspace 
 import { EditorPane } from './editor-pane.tsx';
 import { FILE_PANEL_ID, FileTabs } from './file-tabs.tsx';
 import { Footer } from './footer.tsx';
+import { showFollowedFiles } from './inside/followed-file.ts';
 import { markErrors } from './mark-errors.ts';
 
 interface WorkspaceProps {
@@ -38,6 +40,7 @@ export function Workspace({ isTab, panel, actions, browser }: WorkspaceProps): J
   const showsBrowser = useWorkspace((state) => state.showsBrowser);
   const opened = useDocumentInFront();
   const hasRead = useFreshFiles();
+  useEffect(showFollowedFiles, []);
   const title = opened?.name || t`Untitled`;
   const program = opened?.program;
   const close = (): void => {

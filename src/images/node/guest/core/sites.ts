@@ -57,3 +57,10 @@ export function runningSite(): Site | undefined {
   }
   return site;
 }
+
+export function reportListener(port: number): void {
+  native.unmetered(() => {
+    const site = runningSite();
+    if (site !== undefined) call('reportListener', port, lineOf(site));
+  });
+}

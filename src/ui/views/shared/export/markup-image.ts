@@ -68,10 +68,13 @@ const body = (markup: string): string => `<foreignObject width="100%" height="10
 /** Matches the characters that XML 1.0 forbids, such as control characters. */
 const NOT_XML = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 
+/** Marks what is on the screen, but enters no export. */
+const PRIVATE = '[data-private]';
+
 /** Returns an element's markup, styled with `position` and without the descendants that match `omitted`. */
 export function markupOf(element: HTMLElement, position: Partial<CSSStyleDeclaration>, omitted?: string): string {
   let copy = copyOf(element, omitted);
-  if (omitted) for (const one of copy.querySelectorAll(omitted)) one.remove();
+  for (const one of copy.querySelectorAll(omitted ? `${omitted}, ${PRIVATE}` : PRIVATE)) one.remove();
   Object.assign(copy.style, { position: 'fixed', margin: '0', ...position });
   // The ancestors have no boxes. They are there for selectors and inherited styles.
   for (let parent = element.parentElement; parent; parent = parent.parentElement) {

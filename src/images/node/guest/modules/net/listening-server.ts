@@ -6,6 +6,7 @@ import type { GuestEvent } from '../../../bridge.ts';
 import { coded, received, systemError } from '../../core/errors.ts';
 import { call, handlers, library } from '../../core/host.ts';
 import { Handle, later, nextTick, type Task } from '../../core/loop.ts';
+import { reportListener } from '../../core/sites.ts';
 import { gap } from '../../gaps.ts';
 
 export type Request = Extract<GuestEvent, { kind: 'request' }>;
@@ -85,6 +86,7 @@ export abstract class ListeningServer<Socket> extends EventEmitter {
       return fail('EADDRNOTAVAIL', 'address not available');
     const port = wanted || FIRST_EPHEMERAL_PORT + Math.floor(Math.random() * 28_000);
     if (servers.has(port) || !call('listen', port, address)) return fail('EADDRINUSE', 'address already in use');
+    reportListener(port);
     servers.set(port, this);
     this.bound(port);
     this.#address = { address, family: `IPv${isIP(address)}`, port };
