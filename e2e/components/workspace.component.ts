@@ -1,6 +1,8 @@
 /** The workspace's files and their menus, and the picture beside it. */
 import type { Page } from '@playwright/test';
 import { seriousFindings } from '../support/axe.ts';
+import { savedBy } from '../support/downloads.ts';
+import { chooseFormat } from '../support/other-format.ts';
 import { button, expect, test, type WarmPage } from './warm-page.ts';
 
 const textOf = (page: Page) => page.locator('.cm-content');
@@ -132,7 +134,7 @@ test('the editor shows what the tasks hold at the moment shown, and only for the
 }) => {
   const note = (name: string | RegExp) => page.locator('.cm-content').getByRole('note', { name });
   const lineWith = (name: string) => {
-    const label = `[aria-label="${name}"]`;
+    const label = `[aria-label^="${name}"]`;
     return page.locator(`.cm-line:has(${label}), .cm-line:has(+ .cm-notes-below ${label})`);
   };
   await swarm.show({ start: '1+0' });
@@ -178,6 +180,9 @@ test('the editor shows what the tasks hold at the moment shown, and only for the
   await expect(note(/^app\.\d: /)).toHaveCount(0);
   await button(page, 'Show values').click();
   await expect(note(/^app\.\d: 1$/)).toBeVisible();
-  await button(page, 'Hide values').click();
-  await expect(note(/^app\.\d: /)).toHaveCount(0);
+  await swarm.more('Share');
+  await button(page, 'Share with the ticked text').click();
+  const picture = (await savedBy(page, () => chooseFormat(page, 'SVG image'))).text;
+  expect(picture).toContain('aria-label="listens"');
+  expect(picture).not.toContain('visits = 1');
 });

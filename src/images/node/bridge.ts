@@ -77,6 +77,8 @@ export interface InstrumentSettings {
 export interface Instrumented {
   code: string;
   digest: number;
+  /** QuickJS places a call at its last argument. For the later lines of a long call, this has the line of its name. */
+  callLines: Record<number, number>;
   /**
    * By line, how much has been inserted before which column of the source, and the column that a position within it stands
    * for. Like QuickJS, it counts bytes from 1.

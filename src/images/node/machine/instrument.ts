@@ -39,7 +39,7 @@ export const digestOf = (text: string): number => fnv(text.replace(/^\ufeff/, ''
 
 /** A text that cannot be parsed is returned as it is, so that QuickJS words the error. */
 export function instrument({ firstSite, isModule }: InstrumentSettings, source: string): Instrumented {
-  const unchanged = { code: source, digest: digestOf(source), shifts: {} };
+  const unchanged = { code: source, digest: digestOf(source), shifts: {}, callLines: {} };
   if (source.length > MOST_CHARACTERS || MINIFIED.test(source) || source.includes(PROBES)) return unchanged;
   let program: AnyNode;
   try {
@@ -50,7 +50,9 @@ export function instrument({ firstSite, isModule }: InstrumentSettings, source: 
     throw error;
   }
   const lineStarts = [0, ...Array.from(source.matchAll(/\r\n?|\n/g), (end) => end.index + end[0].length)];
-  const lineAt = (at: number): number => lineStarts.findLastIndex((start) => start <= at) + 1;
+  const lines = new Uint32Array(source.length + 1);
+  for (const [index, start] of lineStarts.entries()) lines.fill(index + 1, start, lineStarts[index + 1]);
+  const lineAt = (at: number): number => lines[at]!;
   const shifts: Instrumented['shifts'] = {};
   let code = '';
   let done = 0;
@@ -66,10 +68,12 @@ export function instrument({ firstSite, isModule }: InstrumentSettings, source: 
     const columnAt = (index?: number): number => encodeUtf8(before.slice(0, index)).length + 1;
     (shifts[line] ??= []).push([columnAt(), encodeUtf8(marked).length, columnAt(word)]);
   }
-  return { ...unchanged, code: code + source.slice(done), shifts };
+  return { ...unchanged, code: code + source.slice(done), shifts, callLines: callLinesOf(program, lineAt) };
 }
 
 const isNode = (value: unknown): value is AnyNode => typeof (value as AnyNode | null)?.type === 'string';
+
+const childrenOf = (node: AnyNode): AnyNode[] => Object.values(node).flat().filter(isNode);
 
 const isFunction = (node: AnyNode): node is AnyNode & FunctionNode =>
   node.type === 'ArrowFunctionExpression' || node.type === 'FunctionExpression' || node.type === 'FunctionDeclaration';
@@ -119,11 +123,31 @@ function insertionsFor(program: AnyNode, source: string, siteAt: (at: number) =>
         else surround(node.body, `(${entry},`, ')');
       }
     }
-    const children = Object.values(node).flat().filter(isNode);
-    for (const child of children.sort((a, b) => b.start - a.start))
+    for (const child of childrenOf(node).sort((a, b) => b.start - a.start))
       todo.push({ node: child, parent: node, isInFunction: isInFunction || isFunction(node) });
   }
   return insertions.sort((a, b) => a.at - b.at);
+}
+
+/** A call among the arguments counts by itself if it is awaited or in a list, as with `Promise.all`. */
+function callLinesOf(program: AnyNode, lineAt: (at: number) => number): Instrumented['callLines'] {
+  const callLines: Instrumented['callLines'] = {};
+  const ownLines = new Set<number>();
+  const todo: { node: AnyNode; line: number | null }[] = [{ node: program, line: null }];
+  for (let next = todo.pop(); next; next = todo.pop()) {
+    const { node, line } = next;
+    if (node.type === 'Identifier' && line !== null) callLines[lineAt(node.start)] = line;
+    const own = node.type === 'CallExpression' && line === null ? lineAt(calleeOf(node).start) : null;
+    if (own !== null) ownLines.add(own);
+    for (const child of childrenOf(node)) {
+      const isListed = node.type === 'ArrayExpression' && child.type === 'CallExpression';
+      const isApart = isListed || isFunction(child) || child.type === 'AwaitExpression';
+      const isArgument = node.type === 'CallExpression' && child !== node.callee;
+      todo.push({ node: child, line: isApart ? null : isArgument ? (own ?? line) : line });
+    }
+  }
+  for (const line of ownLines) delete callLines[line];
+  return callLines;
 }
 
 function calleeOf({ callee }: CallExpression): { name: string; start: number } {

@@ -71,6 +71,9 @@ app.get('/leak', async (req, res) => {
   const db = await pool.connect();
   res.json((await db.query('SELECT 3')).rows);
 });
+app.get('/long', (req, res) => res.json({
+  url: String(req.url),
+}));
 app.listen(3000);`;
 
   it('are where it waits, threw or was answered, and where it made each call', async () => {
@@ -98,6 +101,7 @@ app.listen(3000);`;
       '/passed': 'calls 33, threw 33',
       '/thrown': 'threw 37',
       '/late': 'waits 40',
+      '/long': 'answered 46',
       '/leak': 'calls 43, calls 44, answered 44',
       '/leak?again': 'waits 43',
     };
@@ -108,7 +112,7 @@ app.listen(3000);`;
     expect(failedRequest?.server?.lines?.waits).toMatchObject({ file: '/app/app.js', line: 43 });
 
     await run('for path in leak leak late; do curl -m 9 node1:8080/$path & done; sleep 1');
-    expect((await inside('app.js'))[0]!.listens).toMatchObject([{ line: 46 }]);
+    expect((await inside('app.js'))[0]!.listens).toMatchObject([{ line: 49 }]);
     expect((await inside('app.js'))[0]!.requests.map(numbers).sort()).toEqual(['waits 40', 'waits 43', 'waits 43']);
   });
 });

@@ -12,6 +12,8 @@ const SITES_PER_FILE = 2 ** 18;
 const FRAMES = 32;
 
 const files: Omit<CodeLine, 'line'>[] = [];
+/** The sites in a long call's arguments, and that of its name. */
+const callSites = new Map<Site, Site>();
 const firstSites = new Map<string, Site>();
 
 export function instrumented(file: string, text: string, isModule: boolean): Instrumented {
@@ -20,6 +22,8 @@ export function instrumented(file: string, text: string, isModule: boolean): Ins
     const result: Instrumented = JSON.parse(native.instrument(JSON.stringify({ firstSite, isModule }), text));
     files.push({ file, digest: result.digest });
     firstSites.set(file, firstSite);
+    for (const [line, first] of Object.entries(result.callLines))
+      callSites.set(firstSite + Number(line), firstSite + first);
     call('reportFile', result.digest);
     return result;
   });
@@ -55,7 +59,7 @@ export function runningSite(): Site | undefined {
     OwnError.prepareStackTrace = prepareStackTrace;
     OwnError.stackTraceLimit = stackTraceLimit;
   }
-  return site;
+  return site === undefined ? site : (callSites.get(site) ?? site);
 }
 
 export function reportListener(port: number): void {
