@@ -71,7 +71,8 @@ function reachableManagers(snapshot: Snapshot): Statements {
     ['the inspector', `${members.filter(({ reachable }) => reachable).length}/${members.length}`],
     ...stated('the Overview', raftOf(snapshot)!.titles[0]!, /(\d+) of (\d+) manager/g),
     ...(snapshot.findings ?? []).flatMap(({ code, figures }): Statements => {
-      const quorum = (code === 'quorum-lost' || code === 'no-leader') && figures.quorum;
+      // During TCP's backoff the figures count the managers that the links connect, and no text shows them.
+      const quorum = (code === 'quorum-lost' || (code === 'no-leader' && !figures.isBackedOff)) && figures.quorum;
       return quorum ? [[`the problem ${code}`, `${quorum.reachable}/${quorum.total}`]] : [];
     }),
   ];
