@@ -86,6 +86,12 @@ export function constraintValue({ key }: Constraint, node: Node): string {
   return valueOfKey(key, node) ?? '';
 }
 
+const BLANK_NODE: Node = { id: '', role: '', spec: { annotations: { labels: {} } }, status: { address: '' } };
+
+/** Returns true if the constraint's key names neither a label nor a property of a node, so that it matches none. */
+export const hasUnknownKey = (expression: string): boolean =>
+  acceptedConstraints([expression]).some(({ key }) => valueOfKey(key, BLANK_NODE) === undefined);
+
 function valueOfKey(key: string, node: Node): string | undefined {
   switch (key.toLowerCase()) {
     case 'node.id':

@@ -1,6 +1,6 @@
 /** Finds the constraints that no node meets, and the label that one of them was probably meant to match. */
 
-import { acceptedConstraints, type Constraint } from '../../../docker/constraints.ts';
+import { acceptedConstraints, type Constraint, hasUnknownKey } from '../../../docker/constraints.ts';
 import { suggestSpellings } from '../../../lib/spelling-suggestions.ts';
 import type { LabelNearMiss } from '../../../protocol/finding.ts';
 import type { NodeView } from '../../../protocol/snapshot.ts';
@@ -10,8 +10,6 @@ import type { Situation } from './situation.ts';
 type Label = LabelNearMiss['label'];
 
 const SCOPED_KEY = /^(?<scope>node|engine)\.labels\.(?<key>.+)$/i;
-/** The keys that name no label, but another property of a node. */
-const PROPERTY_KEY = /^node\.(id|hostname|ip|role|platform\.(os|arch))$/i;
 const PREFIX = /^((node|engine)\.)?labels?\./i;
 /** The values with which people mark that a node has something. */
 const YES = /^(true|yes|y|on|1|)$/i;
@@ -31,15 +29,13 @@ export function unmetConstraints(expressions: readonly string[], situation: Situ
   return unmet.length > 0 ? unmet : expressions;
 }
 
-/** Returns true if the constraint's key names neither a label nor a property, so that it matches no node. */
-export const hasUnknownKey = (expression: string): boolean =>
-  acceptedConstraints([expression]).some(({ key }) => !SCOPED_KEY.test(key) && !PROPERTY_KEY.test(key));
-
 export function labelNearMiss(expressions: readonly string[], situation: Situation): LabelNearMiss | undefined {
   const nodes = presentNodes(situation);
   const misses = expressions.flatMap((expression) => {
     const [constraint] = acceptedConstraints([expression]);
-    if (constraint?.operator !== '==' || PROPERTY_KEY.test(constraint.key)) return [];
+    if (constraint?.operator !== '==') return [];
+    // Any other key names a property of the node, such as its role.
+    if (!SCOPED_KEY.test(constraint.key) && !hasUnknownKey(expression)) return [];
     if (nodes.some((node) => meetsConstraints([expression], node, situation))) return [];
     return nodes.flatMap((node) =>
       labelsOf(node).flatMap((label): LabelNearMiss | [] => {

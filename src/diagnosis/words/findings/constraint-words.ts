@@ -1,9 +1,8 @@
 /** Says why no node meets a constraint, and how to make one meet it. */
 import { t } from '@lingui/core/macro';
-import { parseConstraints } from '../../../docker/constraints.ts';
+import { hasUnknownKey, parseConstraints } from '../../../docker/constraints.ts';
 import type { LabelNearMiss } from '../../../protocol/finding.ts';
 import { commandToSet, optionText } from '../../../protocol/settings.ts';
-import { hasUnknownKey } from '../../facts/situation/unmet-constraints.ts';
 import { code } from '../wording.ts';
 import { type Remedy, runCommand } from './remedy.ts';
 
