@@ -151,6 +151,8 @@ export type Refusal =
   | 'no-network'
   | 'no-service'
   | 'no-node'
+  | 'no-machine'
+  | 'machine-name'
   | 'ambiguous-node'
   | 'no-stack'
   | 'empty-stack'
@@ -816,6 +818,8 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
     port: number;
     elsewhere: string | null;
     inner: { service: string; published: number } | null;
+    /** The host is in no swarm. `entry` is a node on which the routing mesh has that port. */
+    outside?: { host: string; isLaptop: boolean; entry: string | null };
   };
   /** A task runs on `holder`, and the `lacking` nodes have rejected theirs. */
   'image-not-shared': { image: string; holder: string; lacking: string[]; lacksRegistry?: true };

@@ -3,6 +3,8 @@
  * Source: `docker/cli: cmd/docker/docker.go, cli/command/commands`.
  */
 
+import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
+import type { Misfit } from '../../protocol/command-report.ts';
 import { LazyCode } from '../../shell/os/lazy-import.ts';
 import type { Completer, Process, Program } from '../../shell/process.ts';
 import { type CommandLine, parseCommandLine } from '../flags/flag-set.ts';
@@ -86,7 +88,10 @@ async function runCommandLine(process: Process, line: CommandLine, dockerCommand
   const command = findCommand(dockerCommands, name);
   if (!command) {
     const message = `docker: unknown command: docker ${name}\n\nRun 'docker --help' for more information`;
-    const misfit = unknownCommand('docker', dockerCommands, line.args);
+    const misfit: Misfit =
+      suggestSpellings(name, ['machine']).length > 0
+        ? { is: 'command', word: name, form: 'docker-machine', isSimilar: true }
+        : unknownCommand('docker', dockerCommands, line.args);
     endpoint.process.host.api.reporter?.ended('docker', name, { message, misfit });
     return fail(process, message);
   }

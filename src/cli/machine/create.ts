@@ -9,6 +9,7 @@ import { type ParseResult, parsed } from '../../lib/go-template/parse-result.ts'
 import type { MachineRequest } from '../../shell/process.ts';
 import { readDaemonJson } from '../../shell/tools/daemon-json.ts';
 import { findMachine, type MachineCall } from './machine-call.ts';
+import { missingName, nameError, usageError } from './mistakes.ts';
 
 /** Local hypervisor drivers, which all behave the same here. */
 const drivers = new Set(['virtualbox', 'hyperv', 'kvm', 'parallels', 'vmwarefusion', 'vmware', 'xhyve', 'hyperkit']);
@@ -48,17 +49,25 @@ const MAX_POLLS = 240;
 export async function create(call: MachineCall): Promise<number> {
   const { options, process } = call;
   const [name, extraOperand] = options.operands;
-  if (name === undefined) return call.fail('Error: No machine name specified');
+  if (name === undefined) return call.fail('Error: No machine name specified', missingName(call.command));
   if (extraOperand !== undefined)
-    return call.fail(`Error: Invalid command line. Found extra arguments [${options.operands.slice(1).join(' ')}]`);
+    return call.fail(
+      `Error: Invalid command line. Found extra arguments [${options.operands.slice(1).join(' ')}]`,
+      usageError('surplus', extraOperand, `${call.command} [OPTIONS] NAME`),
+    );
   if (!/^[a-zA-Z0-9][a-zA-Z0-9.-]*$/.test(name))
-    return call.fail('Error creating machine: Invalid hostname specified. Allowed hostname chars are: 0-9a-zA-Z . -');
+    return call.fail(
+      'Error creating machine: Invalid hostname specified. Allowed hostname chars are: 0-9a-zA-Z . -',
+      usageError('argument', name, '[0-9a-zA-Z.-]+'),
+    );
   const driver = options.value('d') ?? process.env.get('MACHINE_DRIVER') ?? 'virtualbox';
   if (!drivers.has(driver))
     return call.fail(
       `Error loading driver "${driver}": Driver "${driver}" not found. Do you have the plugin binary "docker-machine-driver-${driver}" accessible in your PATH?`,
+      usageError('value', driver, `--driver ${[...drivers].join('|')}`),
     );
-  if (findMachine(process, name)) return call.fail(`Docker machine "${name}" already exists`);
+  if (findMachine(process, name))
+    return call.fail(`Docker machine "${name}" already exists`, nameError(name, 'already exists'));
   const engine = engineIn(process.args);
   if (!engine.ok) return call.fail(`Error creating machine: ${engine.message}`);
   return make(call, {

@@ -6,6 +6,7 @@
  */
 
 import { parseOptions } from '../../lib/text/getopt.ts';
+import type { CommandError } from '../../protocol/command-report.ts';
 import type { Completer, Machine, Process, Program } from '../../shell/process.ts';
 import { completeDocker } from '../docker/docker.ts';
 import { create, withoutDriverFlags } from './create.ts';
@@ -13,16 +14,17 @@ import { environment } from './environment.ts';
 import { inspect } from './inspect.ts';
 import { list } from './list.ts';
 import {
-  describeMissing,
+  failMissing,
+  failWithoutName,
   findMachine,
   type MachineCall,
   type MachineCommand,
   machinesOf,
-  NO_NAME,
   onFirstMachine,
   onOnlyMachine,
   urlOf,
 } from './machine-call.ts';
+import { missingName, unknownWord, wrongOption } from './mistakes.ts';
 import { kill, restart, start, stop } from './power.ts';
 import { ssh } from './ssh.ts';
 
@@ -62,7 +64,8 @@ const config: MachineCommand = (machine, call) => {
 const remove = async (call: MachineCall): Promise<number> => {
   const { options, process } = call;
   const names = options.operands;
-  if (names.length === 0) return call.fail('Error: Expected to get one or more machine names as arguments');
+  if (names.length === 0)
+    return call.fail('Error: Expected to get one or more machine names as arguments', missingName(call.command));
   call.out(`About to remove ${names.join(', ')}`);
   call.out('WARNING: This action will delete both local reference and remote instance.');
   if (!options.has('f') && !options.has('y')) {
@@ -72,9 +75,10 @@ const remove = async (call: MachineCall): Promise<number> => {
   let status = 0;
   for (const name of names) {
     const machine = findMachine(process, name);
-    const why = machine ? machine.act('machine-remove') : describeMissing(name);
+    const why = machine?.act('machine-remove');
+    const prefix = `Error removing host "${name}": `;
     if (why === null) call.out(`Successfully removed ${name}`);
-    else status = call.fail(`Error removing host "${name}": ${why}`);
+    else status = machine ? call.fail(prefix + why) : failMissing(call, name, prefix);
   }
   return status;
 };
@@ -130,30 +134,42 @@ export const dockerMachine: Program = async (process) => {
   }
   if (name === undefined || ['help', '--help', '-h'].includes(name)) return help(process, args[0]);
   const subcommand = subcommands.get(name);
+  const command = subcommand ? `docker-machine ${name}` : 'docker-machine';
+  const { reporter } = process.host.api;
+  const report = (error: CommandError | null): void => reporter?.ended(command, process.args.join(' '), error);
   if (!subcommand) {
+    report(unknownWord('command', name, [...subcommands.keys()], 'docker-machine '));
     process.stderr.write(`docker-machine: '${name}' is not a docker-machine command. See 'docker-machine --help'.\n`);
     return 1;
   }
   if (args.includes('--help') && name !== 'ssh') return help(process, name);
-  const parsed = parseOptions('docker-machine', name === 'create' ? withoutDriverFlags(args) : args, subcommand);
+  const words = name === 'create' ? withoutDriverFlags(args) : args;
+  const parsed = parseOptions('docker-machine', words, subcommand);
   if (!parsed.ok) {
+    report(wrongOption(words, subcommand) ?? null);
     process.stderr.write(`Incorrect Usage.\n\n${usageOf(name, subcommand)}`);
     process.stderr.write(`${parsed.error.message.split('\n')[0]}\n`);
     return 1;
   }
   const call: MachineCall = {
     process,
+    command,
     options: parsed.options,
     out: (line) => {
       process.stdout.write(`${line}\n`);
       return 0;
     },
-    fail: (line) => {
+    fail: (line, mistake) => {
+      if (mistake) report(mistake);
       process.stderr.write(`${line}\n`);
       return 1;
     },
   };
-  return subcommand.run(call);
+  // The commands of an ssh session report for themselves, so the advice about an earlier line ends before them.
+  if (name === 'ssh' && findMachine(process, parsed.options.operands[0] ?? '')) report(null);
+  const exit = await subcommand.run(call);
+  if (name !== 'ssh' && exit === 0) report(null);
+  return exit;
 };
 
 function help(process: Process, name: string | undefined): number {
@@ -179,11 +195,11 @@ function usageOf(name: string, { description, usage, long }: Subcommand): string
 function printForEachMachine(line: (machine: Machine) => string) {
   return async (call: MachineCall): Promise<number> => {
     const names = call.options.operands;
-    if (names.length === 0) return call.fail(NO_NAME);
+    if (names.length === 0) return failWithoutName(call);
     let result = 0;
     for (const name of names) {
       const machine = findMachine(call.process, name);
-      if (!machine) result = call.fail(describeMissing(name));
+      if (!machine) result = failMissing(call, name);
       else if (!machine.state().power) result = call.fail('Host is not running');
       else call.out(line(machine));
     }

@@ -3,7 +3,7 @@
  * Source: `docker/machine: libmachine/host/host.go`.
  */
 import type { Machine, Process } from '../../shell/process.ts';
-import { describeMissing, findMachine, type MachineCall, type MachineCommand, NO_NAME } from './machine-call.ts';
+import { failMissing, failWithoutName, findMachine, type MachineCall, type MachineCommand } from './machine-call.ts';
 
 /** The poll interval and the time limit for a shutdown before the power is cut. */
 const POLL_MS = 250;
@@ -63,10 +63,10 @@ export async function stopDaemon(process: Process, machine: Machine): Promise<st
 
 async function onEachMachine(call: MachineCall, run: MachineCommand): Promise<number> {
   const names = call.options.operands;
-  if (names.length === 0) return call.fail(NO_NAME);
+  if (names.length === 0) return failWithoutName(call);
   const machines = names.map((name) => findMachine(call.process, name));
   const missing = names.find((_, index) => !machines[index]);
-  if (missing !== undefined) return call.fail(describeMissing(missing));
+  if (missing !== undefined) return failMissing(call, missing);
   let status = 0;
   for (const machine of machines) status = (await run(machine!, call)) || status;
   return status;

@@ -33,7 +33,8 @@ export async function runRemoteShell(
   try {
     for (;;) {
       const next = await Promise.race([exited, process.stdin.read(process.signal)]);
-      if (next === null) return SSH_ERROR;
+      // The end of the input logs out, as in the trial of a repaired line.
+      if (next === null) return process.signal.aborted ? SSH_ERROR : 0;
       if (typeof next === 'object') return next.status;
       if (!machine.state().power) {
         process.stderr.write('client_loop: send disconnect: Broken pipe\n');

@@ -4,6 +4,7 @@ import type { Correction } from '../../protocol/line-repair.ts';
 import { corrections as commandRefused } from './command-refused/corrections.ts';
 import { corrections as nameAsImage } from './name-as-image/corrections.ts';
 import { corrections as optionAfterImage } from './option-after-image/corrections.ts';
+import { corrections as portNotPublished } from './port-not-published/corrections.ts';
 import { corrections as requestFailed } from './request-failed/corrections.ts';
 import { corrections as taskRejected } from './task-rejected/corrections.ts';
 
@@ -11,6 +12,7 @@ const CORRECTORS: { [Code in FindingCode]?: (finding: FindingOf<Code>, line: str
   'command-refused': commandRefused,
   'name-as-image': nameAsImage,
   'option-after-image': optionAfterImage,
+  'port-not-published': portNotPublished,
   'request-failed': requestFailed,
   'task-rejected': taskRejected,
 };

@@ -3,9 +3,10 @@
 import { mostRelevantLine } from '../../lib/error-line.ts';
 import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { RequestEnd } from '../../protocol/finding.ts';
+import type { FindingFigures, RequestEnd } from '../../protocol/finding.ts';
 import type { FailedRequest } from '../../protocol/network-view.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';
+import { isLaptop } from '../../protocol/start.ts';
 import { withoutIds } from '../../protocol/task-slot.ts';
 import { isNamed } from '../assessment/requests.ts';
 import type { Situation } from '../facts/situation/situation.ts';
@@ -88,7 +89,10 @@ function unresolved(request: FailedRequest, situation: Situation): RequestEnd | 
 }
 
 /** Explains a request to a port that is not published. Returns null for other failures, or if it should be open. */
-function closedPort({ target: { port, protocol }, drop, at }: FailedRequest, situation: Situation): RequestEnd | null {
+function closedPort(
+  { target: { host, port, protocol }, drop, at }: FailedRequest,
+  situation: Situation,
+): RequestEnd | null {
   const { services, network } = situation.snapshot;
   // Without a manager, the services are unknown.
   if (drop?.reason !== 'port not published' || drop.detail || (!situation.hasLeader && situation.reach.total > 0))
@@ -99,7 +103,8 @@ function closedPort({ target: { port, protocol }, drop, at }: FailedRequest, sit
       .map((one) => ({ ...one, service })),
   );
   const owner = mesh.find(({ published }) => published === port)?.service;
-  if (owner)
+  const outside = outsideOf(drop.machine, host, Boolean(owner), situation);
+  if (owner && !outside)
     return situation.runningCount(owner) > 0
       ? betweenAttempts(owner, at, situation)
       : { is: 'no-task', service: owner.name };
@@ -119,5 +124,26 @@ function closedPort({ target: { port, protocol }, drop, at }: FailedRequest, sit
     port,
     elsewhere: holders[0]?.machine ?? null,
     inner: inner ? { service: inner.service.name, published: inner.published } : null,
+    ...(outside && { outside }),
   };
+}
+
+/** Says that the request went to a host outside the swarm, if that is what its sender may have overlooked. */
+function outsideOf(
+  name: string,
+  host: string,
+  isInMesh: boolean,
+  situation: Situation,
+): FindingFigures['port-not-published']['outside'] {
+  const machine = situation.machineNamed(name);
+  if (machine?.swarm !== 'inactive') return undefined;
+  const { machines } = situation.snapshot;
+  // Whoever runs containers on the laptop may well mean it.
+  const isIdleLaptop = isLaptop(machine) && machines.length > 1 && machine.containers.length === 0;
+  if (!isInMesh && !isIdleLaptop) return undefined;
+  const entry = machines.find(
+    ({ power, cable, daemon, nodeId }) =>
+      isInMesh && power && cable && daemon === 'running' && situation.nodeWithId(nodeId),
+  );
+  return { host, isLaptop: isLaptop(machine), entry: entry?.name ?? null };
 }

@@ -11,12 +11,13 @@ const platform = { wallNow: () => 0, turn: createMessageTurn() };
 const hosts = [1, 2].map((number) => ({ name: `node${number}`, address: `192.168.99.10${number}` }));
 
 /** Runs the line, and returns it with its wrong words in brackets, and its repair. */
-async function repair(command, host = 'node1') {
+async function repair(command, host = 'node1', setUp = '') {
   const services = [{ name: 'web', image: 'nginx:1.26', replicas: 2 }];
   const start = { name: 'test', title: 'test', seed: 4, profile: 'docker', hosts, managers: 1, workers: 1, services };
   const world = createCluster(start);
   const runner = new CommandRunner(new WorldDriver(world, platform), hosts);
   await runner.run('node1', 'docker network create -d overlay back', 100, 10);
+  if (setUp) await runner.run(host, setUp, 100, 90);
   const since = world.now;
   await runner.run(host, command, 100, 12);
   const before = [world.now, world.lastEventId, world.snapshot()];
@@ -78,6 +79,18 @@ test.each([
   ['docker run alpine ["echo hi"]', 'docker run alpine echo hi'],
   ['docker run alpine ["echo hi | wc"]', 'docker run alpine sh -c "echo hi | wc"'],
   ['docker logs [web]', 'docker service logs web'],
+  ['[docker machine] create m1', 'docker-machine create m1'],
+  ['[docker machin] ls', 'docker-machine ls'],
+  ['docker-machine [creat] m1', 'docker-machine create m1'],
+  ['docker-machine ssh [node11]', 'docker-machine ssh node1'],
+  ['docker-machine [shh] [Node2] hostname', 'docker-machine ssh node2 hostname'],
+  ['eval $(docker-machine env [nod2])', 'eval $(docker-machine env node2)'],
+  ['docker-machine ip [noed2] node1', 'docker-machine ip node2 node1'],
+  ['docker-machine create [--drivre] virtualbox m1', 'docker-machine create --driver virtualbox m1'],
+  ['docker-machine create -d [virtualbx] m1', 'docker-machine create -d virtualbox m1'],
+  ['docker-machine create [node2]', null],
+  ['docker-machine create m1 [m2]', null],
+  ['docker-machine create [m_1]', null],
   // No correction is known, or the corrected line would not work either.
   ['docker service ls [--nonsense]', null],
   ['docker service rm [nothing]', null],
@@ -87,6 +100,12 @@ test.each([
   ['docker service ls', null],
 ])('%s', async (marked, repaired) => {
   expect(await repair(marked.replace(/[[\]]/g, ''))).toEqual([marked, repaired]);
+});
+
+test('a request to a host outside the swarm is sent to a node', async () => {
+  const setUp =
+    'docker swarm leave; docker-machine ssh node1 docker service update -d --publish-add 8080:80 web; sleep 40';
+  expect(await repair('curl localhost:8080', 'node2', setUp)).toEqual(['curl [localhost]:8080', 'curl node1:8080']);
 });
 
 test('a worker is offered no command that needs a manager', async () => {

@@ -168,6 +168,20 @@ testSentences([
     moves: ['laptop: docker-machine create m1', 'm1: docker swarm init', 'wait 3', 'laptop: docker node ls'],
     says: /run the command on a manager, such as m1\..*docker-machine env m1/,
   },
+  ...[
+    ['docker machine create m1', /Did you mean docker-machine\?/],
+    ['docker-machine creat m2', /^docker-machine has no command creat\. Did you mean docker-machine create\?/],
+    ['docker-machine ssh m11', /m11 was not found: did you mean m1\?/],
+    ['docker-machine rm -y other', /There is no machine named other/],
+    ['docker-machine create m1', /A machine named m1 exists already/],
+    ['docker-machine create', /lacks an argument\. The form is docker-machine create \[OPTIONS\] NAME/],
+    ['docker-machine ssh m11; docker-machine ls', /^(?!.*m11)/s],
+  ].map(([line, says]) => ({
+    name: `${line} runs on the laptop`,
+    start: 'laptop',
+    moves: ['laptop: docker-machine create m1', `laptop: ${line}; true`],
+    says,
+  })),
   {
     name: 'a host leaves that is in no swarm',
     start: 'blank',

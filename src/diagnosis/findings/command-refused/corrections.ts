@@ -9,7 +9,7 @@ import { counterpartOf } from './misplaced-options.ts';
 
 /** The name in these errors is a wrong word, even if no other name resembles it. */
 const ABOUT_A_WORD =
-  /^(no-(service|node|stack|network|secret|config|container|volume|image|file)|(unknown|local)-network|empty-stack|(service|container|network|file)-name|(service|host)-port)$/;
+  /^(no-(service|node|machine|stack|network|secret|config|container|volume|image|file)|(unknown|local)-network|empty-stack|(service|container|network|file|machine)-name|(service|host)-port)$/;
 
 export function corrections({ figures }: FindingOf<'command-refused'>, line: string): Correction[] {
   const { command, reason, names, similar, misfit, mismatch } = figures;
@@ -81,6 +81,8 @@ function ofMisfit({ is, word, form, isSimilar }: Misfit, command: string, line: 
   const ownForm = form.startsWith(`${command} `) ? form.slice(command.length + 1) : form;
   switch (is) {
     case 'command':
+      // Another program was meant, as in `docker machine ls`.
+      if (isSimilar && command !== '' && ownForm === form) return ofProgramName(command, word, form, line);
       return isSimilar ? ofCommand(word, ownForm, line) : replacing(line, word);
     case 'option':
       return replacing(line, word, isSimilar && rightOption(word, ownForm));
@@ -97,6 +99,15 @@ function ofMisfit({ is, word, form, isSimilar }: Misfit, command: string, line: 
     default:
       return [];
   }
+}
+
+function ofProgramName(command: string, word: string, program: string, line: string): Correction[] {
+  const words = wordsOf(line);
+  return words.flatMap(({ text, from }, index) => {
+    const next = words[index + 1];
+    if (text !== command || next?.text !== word) return [];
+    return { from, to: next.to, repaired: withText(line, { from, to: next.to }, program) };
+  });
 }
 
 /** In `docker ls service`, the right words include the next one. */

@@ -275,6 +275,10 @@ export function explainRefusal(
         orSimilar(t`The swarm has no node named ${name}.`),
         t`Use a host name or an ID that \`docker node ls\` shows. A host is a node only once it has joined.`,
       );
+    case 'no-machine':
+      return explain(orSimilar(t`There is no machine named ${name}.`), null, 'docker-machine ls');
+    case 'machine-name':
+      return explain(t`A machine named ${name} exists already.`, null, 'docker-machine ls');
     case 'ambiguous-node':
       return explain(
         t`Several nodes are named ${name}, or have an ID that begins so.`,

@@ -45,6 +45,8 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
   ['no-service', /^service (?<name>\S+) not found$/, /^docker service /],
   ['no-service', /no such (task or )?service: (?<name>\S+)/, /^docker service /],
   ['no-node', /^node (?<name>\S+) not found$/, /^docker (node|service) /],
+  ['no-machine', /^Docker machine "(?<name>[^"]+)" does not exist/],
+  ['machine-name', /^Docker machine "(?<name>[^"]+)" already exists/],
   ['ambiguous-node', /^node (?<name>\S+) is ambiguous/],
   ['no-stack', /^nothing found in stack: (?<name>\S+)/],
   ['empty-stack', /^Nothing found in stack: (?<name>\S+)/],

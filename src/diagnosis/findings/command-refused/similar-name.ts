@@ -3,6 +3,7 @@
 import { suggestSpellings } from '../../../lib/spelling-suggestions.ts';
 import type { Refusal } from '../../../protocol/finding.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { isLaptop } from '../../../protocol/start.ts';
 import { similarImage } from '../../facts/similar-image.ts';
 
 /** Besides a misspelling, it recognises a task's name for its service's, and a name without its stack's prefix. */
@@ -20,12 +21,15 @@ export function similarName(reason: Refusal, name: string, host: MachineView, sn
   return another === undefined ? only : undefined;
 }
 
-function knownNames(reason: Refusal, host: MachineView, { services, nodes, networks = [] }: Snapshot): string[] {
+function knownNames(reason: Refusal, host: MachineView, snapshot: Snapshot): string[] {
+  const { services, nodes, machines, networks = [] } = snapshot;
   switch (reason) {
     case 'no-service':
       return services.map(({ name }) => name);
     case 'no-node':
       return nodes.map(({ machine }) => machine);
+    case 'no-machine':
+      return machines.filter((machine) => !isLaptop(machine)).map(({ name }) => name);
     case 'no-stack':
     case 'empty-stack':
       return [...new Set(services.flatMap(({ stack }) => stack || []))];

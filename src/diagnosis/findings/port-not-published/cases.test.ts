@@ -25,6 +25,27 @@ testSentences([
     says: /web/,
     never: /nothing publishes/,
   },
+  ...[
+    ['service create -q -p 8080:80 nginx', /^The laptop is no swarm node.*only on a node, such as m1/],
+    ['run -d -p 8080:80 nginx', /^The laptop is no swarm node.*only on its own node, m1/],
+    ['node ls', /^The laptop is no swarm node/],
+  ].map(([command, says]) => ({
+    name: `the laptop calls itself after docker ${command}`,
+    start: 'laptop',
+    moves: [
+      'laptop: docker-machine create m1',
+      'm1: docker swarm init',
+      `m1: docker ${command}`,
+      'wait 3',
+      'laptop: curl localhost:8080; true',
+    ],
+    says,
+  })),
+  {
+    name: 'a host that has left the swarm is called',
+    moves: [docker('swarm leave', 5), 'wait 3', curl('node5')],
+    says: /^node5 is no swarm node.*such as node1/,
+  },
   {
     name: 'the next request succeeds',
     moves: [curl('node2:81'), curl('node2')],
