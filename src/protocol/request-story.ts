@@ -62,6 +62,10 @@ export interface TypedRequest {
   };
 }
 
+/** Returns true if the caption counts the answers of the request's loop, and does not describe the request itself. */
+export const isSummedUp = ({ run, flow, isNotHttp }: TypedRequest): boolean =>
+  run.count >= LOOP_FROM && run.answers.length > 0 && !isNotHttp && flow.target.protocol !== 'icmp';
+
 /** A task or a standalone container. */
 export interface Party {
   readonly is: 'container';

@@ -18,6 +18,8 @@ const SWARM_COMMAND = /^docker (service|stack|node|network|secret|config|swarm) 
 /** `command` has no arguments, as in `docker service ls`. */
 export const writesSwarm = (command: string): boolean => SWARM_COMMAND.test(command) && !onlyReads(command);
 
+export const readsSwarm = (command: string): boolean => SWARM_COMMAND.test(command) && onlyReads(command);
+
 export class ClientStart {
   readonly #driver: WorldDriver;
   /** When each branch's last write was answered. */

@@ -206,6 +206,10 @@ export class Pacer {
       this.#hurriedStretch = Math.max(this.#hurriedStretch, highlight?.stretch ?? 0);
   }
 
+  get isCatchingUp(): boolean {
+    return this.#story.isCatchingUp;
+  }
+
   /** Suspends all slow motion until a script or a real client has its answer. */
   noteCaller(answer: Promise<unknown>): void {
     this.#callers++;

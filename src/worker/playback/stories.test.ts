@@ -558,3 +558,17 @@ describe('a large cluster, whose checkpoints freeze the picture,', () => {
     expect(viewer.story?.phase.is).toBe('updating');
   });
 });
+
+test.each([
+  ['docker node promote node2 node3', 1, 2],
+  ['docker node demote node2 node3', 3, 0],
+])('a list that is typed in the slow motion of `%s` shows its end', async (command, managers, reachable) => {
+  const viewer = await Viewer.of(cluster(managers, 3 - managers));
+  viewer.type(command);
+  await viewer.phase('membership');
+  viewer.press('docker node ls\r');
+  const askedAt = viewer.wallMs;
+  await viewer.until(() => /node3 +Ready/.test(viewer.output));
+  expect(viewer.output.match(/Reachable/g) ?? []).toHaveLength(reachable);
+  expect(viewer.wallMs - askedAt).toBeLessThan(2500);
+});

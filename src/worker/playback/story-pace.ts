@@ -6,6 +6,8 @@ import type { Micros } from '../../protocol/events.ts';
 /** A wait that outlasts its caption is skipped by this factor. */
 export const SKIP_FACTOR = 10;
 
+const TYPING_TIME: Micros = 1_000_000;
+
 export class StoryPace {
   #pacing: StoryPacing | null = null;
   /** Wall time for which the current caption has been shown while time was running. */
@@ -39,6 +41,11 @@ export class StoryPace {
   get isHurried(): boolean {
     const [current, hurried] = [this.#pacing, this.#hurried];
     return current !== null && current.story === hurried?.story && (!current.isVote || hurried.isVote === true);
+  }
+
+  /** True while a command has ended the slow motion of steps that are over before anyone could have typed it. */
+  get isCatchingUp(): boolean {
+    return this.isHurried && !this.#pacing!.isWait && this.#pacing!.span < TYPING_TIME;
   }
 
   /** Virtual seconds per wall second at a chosen speed of 1. */

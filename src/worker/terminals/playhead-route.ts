@@ -10,7 +10,7 @@ import type { CommandReporter } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { ClientConnection, ConnectCall, NetworkClient } from '../../protocol/network-call.ts';
 import type { LiveReads, TerminalWait } from '../../protocol/terminal-time.ts';
-import { writesSwarm } from '../../sandbox/commands/client-start.ts';
+import { readsSwarm, writesSwarm } from '../../sandbox/commands/client-start.ts';
 import type { ShellInterceptor } from '../../sandbox/commands/shell-route.ts';
 import { MomentCopies } from '../../sandbox/copy/moment-copies.ts';
 import type { Trial, TrialPlatform } from '../../sandbox/copy/trial.ts';
@@ -22,7 +22,7 @@ import { answered, openAfter, replayed } from './prepared-streams.ts';
 
 export interface Playhead {
   readonly travel: Pick<TimeTravel, 'shown' | 'isPast'>;
-  readonly pacer: { readonly isMeantToPlay: boolean };
+  readonly pacer: { readonly isMeantToPlay: boolean; readonly isCatchingUp: boolean };
   readonly platform: TrialPlatform;
   /** Schedules a tick. */
   wake(): void;
@@ -30,6 +30,10 @@ export interface Playhead {
   note(text: string): void;
   crash(error: unknown): void;
 }
+
+/** A read waits until a hurried story has had no short step for the first time, and at most for the second. */
+const SETTLED_AFTER: Micros = 100_000;
+const MAX_CATCH_UP: Micros = 2_000_000;
 
 export class PlayheadRoute implements ShellInterceptor {
   readonly #playhead: Playhead;
@@ -94,9 +98,24 @@ export class PlayheadRoute implements ShellInterceptor {
 
   startClient(command: string, signal: CancelSignal, live: () => Promise<void> | null): Promise<void> | null {
     this.#writerSignal = writesSwarm(command) ? signal : null;
+    const { pacer, travel } = this.#playhead;
+    const isLive = pacer.isMeantToPlay && !travel.isPast && this.#liveReads !== 'all';
+    if (isLive && pacer.isCatchingUp && readsSwarm(command)) return this.#waits.on('live end', this.#catchUp(signal));
     // In the past, skip the wait of `live`: it is for the live end's last write, which has not happened yet.
-    const starting = this.#playhead.travel.isPast ? null : live();
+    const starting = travel.isPast ? null : live();
     return starting && this.#waits.on('live end', starting);
+  }
+
+  /** Entering a command has ended a slow motion. Its answer must be about the moment to which the picture now jumps. */
+  #catchUp(signal: CancelSignal): Promise<void> {
+    const { pacer, travel } = this.#playhead;
+    const limit = travel.shown.now + MAX_CATCH_UP;
+    let end = travel.shown.now + SETTLED_AFTER;
+    return this.#waits.until(() => {
+      const { now } = travel.shown;
+      if (pacer.isCatchingUp) end = Math.min(limit, now + SETTLED_AFTER);
+      return now >= end || !pacer.isMeantToPlay || travel.isPast;
+    }, signal);
   }
 
   client(host: string, live: ApiClient): ApiClient {

@@ -48,6 +48,8 @@ export class ServiceRecord {
   /** The latest request to remove it. */
   removed: EventRef | null = null;
   update: ServiceUpdate | null = null;
+  /** The update that paused last. The store still shows that pause while a rollback is being committed. */
+  paused: ServiceUpdate | null = null;
   /** When the scheduler last found no node for one of its tasks. It outlasts the task's own record. */
   unfit: EventRef | null = null;
   unallocated: AllocationFailure | null = null;
@@ -505,6 +507,7 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
       update.state = state;
       update.stateSet = ref;
       update.took = event.data.took;
+      if (state.endsWith('paused')) service.paused = update;
     }
   }
 }

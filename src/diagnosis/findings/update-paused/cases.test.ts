@@ -1,4 +1,7 @@
 // @module-tag slow
+import { expect, test } from 'vitest';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { CaptionReader } from '../../../testing/fixtures/ui/caption-reader.ts';
 import { docker, testSentences, UPDATE } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 testSentences([
@@ -135,3 +138,20 @@ testSentences([
     never: /its node was drained/,
   },
 ]);
+
+test.each(['service rollback -d web', 'service update -d --image nginx:1.27 web'])(
+  'a pause keeps its reason until `docker %s` is committed',
+  async (command) => {
+    const failing = docker('service update -d --args false web');
+    const reader = await CaptionReader.of(scenarioNamed('first-swarm'), failing, 'wait 20');
+    const pauses = () => reader.verdict.findings.filter(({ code }) => code === 'update-paused');
+    const [{ figures, since }] = pauses();
+    reader.player.sandbox.runner.start('node1', `docker ${command}`, 120);
+    for (let step = 0; step < 400 && pauses().length > 0; step++) {
+      expect(pauses()).toMatchObject([{ figures, since }]);
+      await reader.play('wait 0.0002');
+    }
+    expect(pauses()).toEqual([]);
+    expect(reader.transcript).not.toMatch(/whatever ended it/);
+  },
+);

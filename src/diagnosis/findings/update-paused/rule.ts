@@ -10,7 +10,8 @@ import { serviceRule } from '../rule.ts';
 export const updatePaused = serviceRule<'update-paused'>((service, situation, found) => {
   const status = service.updateStatus;
   if (!status?.state.endsWith('paused')) return null;
-  const update = situation.historyOf(service)?.update;
+  const { update: latest, paused } = situation.historyOf(service) ?? {};
+  const update = latest?.isManualRollback && latest.state === 'rollback_started' ? (paused ?? latest) : latest;
   // A rollback also pauses if a task is stopped because its node has changed. Then no task has failed.
   const displacement = status.state === 'rollback_paused' ? update?.rollbackDisplaced : undefined;
   const failure = displacement ? null : (update?.rollbackFailure ?? update?.failure);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { captionLines } from '../../../diagnosis/words/wording.ts';
-import { replaceableAt, updateLines } from './reading-time.ts';
+import { replaceableAt, requestKey, updateLines } from './reading-time.ts';
 
 const first = captionLines('node4 is powered off.', 'Voting fails, because redis.1 was on node4.');
 const lines = updateLines([], first, 1000, 1);
@@ -24,4 +24,15 @@ test('a long line waits at most 2.5 s, and less at a higher speed', () => {
   expect(replaceableAt(updateLines([], long, 0, 1), first)).toBe(2500);
   expect(replaceableAt(updateLines([], long, 0, 10), first)).toBe(250);
   expect(replaceableAt(updateLines([], long, 0, 0.1), first)).toBe(2500);
+});
+
+test('a caption about one request gives way to the next at once, and only the sum of a loop is left to be read', () => {
+  const request = (count, answers) => ({
+    ref: { flow: count, sentAt: count },
+    flow: { target: { protocol: 'tcp' } },
+    run: { since: 0, count, answers },
+  });
+  const keysOf = (answers) => new Set([1, 2, 3, 4, 5].map((count) => requestKey(request(count, answers))));
+  expect(keysOf([['web.1', 1, 'node1']]).size).toBe(3);
+  expect(keysOf([]).size).toBe(5);
 });

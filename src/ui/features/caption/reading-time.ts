@@ -1,5 +1,6 @@
 /** Keeps each line of the caption on screen for long enough to be read. Times are real (not virtual) milliseconds. */
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
+import { isSummedUp, type TypedRequest } from '../../../protocol/request-story.ts';
 
 /** Narrated steps are paced more slowly than this, so at normal speed no step is delayed. */
 const MS_PER_WORD = 200;
@@ -24,4 +25,10 @@ export function updateLines(before: ShownLines, next: CaptionText, now: number, 
   return textsOf(next).map((text, index) =>
     before[index]?.text === text ? before[index] : { text, readAt: now + readingMs(text) / Math.max(1, speed) },
   );
+}
+
+/** A new key ends the wait. A caption names the path of one request, which must be the one that is drawn, or sums up a loop. */
+export function requestKey(request: TypedRequest): string {
+  const { ref, run } = request;
+  return isSummedUp(request) ? `loop ${run.since}` : `${ref.flow} ${ref.sentAt}`;
 }

@@ -21,7 +21,7 @@ import { useSettings } from '../../state/settings.ts';
 import { useShownStory } from '../../state/stories.ts';
 import type { Caption, CaptionContext } from './caption-text.ts';
 import { describeHealthy } from './idle-caption.ts';
-import { replaceableAt, type ShownLines, updateLines } from './reading-time.ts';
+import { replaceableAt, requestKey, type ShownLines, updateLines } from './reading-time.ts';
 
 export type StoryParts = typeof import('./story-parts.ts');
 
@@ -106,7 +106,7 @@ const userActionKeys = (state: ClusterState): unknown[] => {
     time.speed,
     commands,
     lastAction?.at,
-    typedRequest?.run.since,
+    typedRequest && requestKey(typedRequest),
     followed?.ref.flow,
   ];
 };

@@ -11,7 +11,13 @@ import { type Route, routeOf } from '../../../../diagnosis/requests/route.ts';
 import { containerTitle, onNode } from '../../../../diagnosis/words/names.ts';
 import { type CaptionText, captionLines, shortList } from '../../../../diagnosis/words/wording.ts';
 import type { HopEnd } from '../../../../protocol/connection-view.ts';
-import { LOOKUP_FLOW, LOOP_FROM, type RequestRef, type TypedRequest } from '../../../../protocol/request-story.ts';
+import {
+  isSummedUp,
+  LOOKUP_FLOW,
+  LOOP_FROM,
+  type RequestRef,
+  type TypedRequest,
+} from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { shortener } from '../task-names.ts';
 import { endName, hostName, nameWithNode, proxyList, relayText } from './request-names.ts';
@@ -24,10 +30,8 @@ const MAX_NAMED = 6;
 export const requestToExplain = ({ ref, run }: TypedRequest): RequestRef =>
   (run.count >= LOOP_FROM && run.lastFailed) || ref;
 
-export function typedCaption(
-  { ref, flow, caller, status, run, handshake, relay, skipsBalancer, isNotHttp }: TypedRequest,
-  snapshot: Snapshot,
-): CaptionText {
+export function typedCaption(request: TypedRequest, snapshot: Snapshot): CaptionText {
+  const { ref, flow, caller, status, run, handshake, relay, skipsBalancer, isNotHttp } = request;
   const [hop] = flow.hops;
   const shorten = shortener(snapshot.services, 0);
   const sender =
@@ -35,8 +39,7 @@ export function typedCaption(
   if (ref.flow === LOOKUP_FLOW && hop?.answer)
     return lookupText(sender ? containerTitle(sender) : hop.machine, hop, snapshot);
   if (handshake && failsHandshake({ handshake })) return handshakeText(handshake, hostName(snapshot, flow));
-  const isAnsweredLoop = run.count >= LOOP_FROM && run.answers.length > 0;
-  if (isAnsweredLoop && !isNotHttp && flow.target.protocol !== 'icmp') return distributionText(run, snapshot);
+  if (isSummedUp(request)) return distributionText(run, snapshot);
   if (relay) return relayedText(relay, status, snapshot);
   const route = routeOf(snapshot, { ...flow, serverError: status >= 400 ? status : undefined });
   const task = route.task && { ...route.task, name: shorten(route.task.name) };
