@@ -45,6 +45,21 @@ describe('goals are proposed for', () => {
     ['one that is not there yet', { services: [service({ desired: 5, running: 4 })] }, ['Desired replicas of web: 5']],
     ['nothing when a task is only missing for a moment', { services: [service({ running: 2 })] }, []],
     ['a new image', { services: [service({ image: 'nginx:1.27' })] }, ['web uses the image nginx:1.27']],
+    [
+      'a finished update, with its count',
+      {
+        services: [service({ image: 'nginx:1.27', updateStatus: { state: 'completed' } })],
+        tasks: [1, 2, 3].map((slot) => ({
+          id: `t${slot}`,
+          slot,
+          serviceName: 'web',
+          state: 'running',
+          desiredState: 'running',
+          image: 'nginx:1.27',
+        })),
+      },
+      ['web uses the image nginx:1.27', '3 tasks of web run nginx:1.27'],
+    ],
     ['a service that is gone', { services: [] }, ['The web service is gone']],
     ['another leader', ledBy('node2', MANAGERS), ['A manager other than node1 is the leader']],
     ['no leader', ledBy(null, MANAGERS), ['The swarm has no leader']],

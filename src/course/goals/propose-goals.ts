@@ -1,6 +1,6 @@
 /** Derives goals from two snapshots: one for each change in the services, nodes, hosts and the Raft group. */
 
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { assess } from '../../diagnosis/assessment/assess.ts';
 import { withoutDigest } from '../../docker/image-reference.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
@@ -41,7 +41,7 @@ function serviceGoals(service: ServiceView, before: Snapshot): Goal[] {
     goals.push({ say: t`${name} uses the image ${image}`, check: { service: name, image } });
   if (previous && previous.image !== service.image && service.updateStatus?.state.endsWith('completed') && running > 0)
     goals.push({
-      say: t`All tasks of ${name} run ${image}`,
+      say: plural(running, { one: `# task of ${name} runs ${image}`, other: `# tasks of ${name} run ${image}` }),
       check: { tasks: name, count: running, state: 'running', image },
     });
   // A count that held before is not a goal: the tasks have only moved or been replaced.

@@ -192,6 +192,14 @@ function tasksText(check: CheckWith<'tasks'>, snapshot: Snapshot): string {
   if (check.err !== undefined || (check.desired ?? 'running') !== 'running') return '';
   const images = new Set(runningTasks(name, snapshot).map(({ image }) => withoutDigest(image)));
   const list = shortList([...images].sort());
+  const [count, wanted] = [tasksOf(check, snapshot).length, check.count];
+  // If all tasks have the image, only their number can be wrong.
+  const hasAll = check.image !== undefined && count > 0 && count === runningTasks(name, snapshot).length;
+  if (hasAll && images.size === 1 && typeof wanted === 'number' && wanted > 0 && wanted !== count)
+    return plural(count, {
+      one: `# task of ${name} runs ${list}, and the goal is ${wanted}.`,
+      other: `# tasks of ${name} run ${list}, and the goal is ${wanted}.`,
+    });
   return check.image !== undefined && images.size > 0
     ? t`The tasks of ${name} run ${list}.`
     : placementText(name, snapshot);

@@ -1,10 +1,10 @@
 /** Lists the settings of a service as a teacher types them, each with its check, and those that have none. */
 import { t } from '@lingui/core/macro';
 import type * as api from '../../docker/engine-api.ts';
-import { FIELD_GROUPS, type FieldGroup, fieldsOf } from '../../docker/service-fields.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';
 import { quoted, serviceFlags } from '../../stacks/recreate/swarm-commands.ts';
 import type { Check } from '../format/check.ts';
+import { CONTAINER, FIELDS, LISTS, MAPS, SINGLE_VALUES } from '../trials/flag-paths.ts';
 import type { InspectCheck } from '../trials/inspect-text.ts';
 import { valuesAt } from '../trials/inspect-trial.ts';
 
@@ -20,52 +20,6 @@ export interface Option {
 
 /** The key of the container's command. */
 export const COMMAND = 'command';
-
-/** Where a service's spec has each group of regular fields. */
-const GROUP_PATHS: Readonly<Record<FieldGroup, string>> = {
-  container: 'TaskTemplate.ContainerSpec',
-  dns: 'TaskTemplate.ContainerSpec.DNSConfig',
-  health: 'TaskTemplate.ContainerSpec.Healthcheck',
-  placement: 'TaskTemplate.Placement',
-  limits: 'TaskTemplate.Resources.Limits',
-  reservations: 'TaskTemplate.Resources.Reservations',
-  restart: 'TaskTemplate.RestartPolicy',
-  update: 'UpdateConfig',
-  rollback: 'RollbackConfig',
-  endpoint: 'EndpointSpec',
-};
-
-const CONTAINER = GROUP_PATHS.container;
-
-/** The regular fields. Constraints have spellings of their own. */
-const FIELDS = FIELD_GROUPS.flatMap((group) =>
-  fieldsOf(group).map(([field, { flag, kind }]) => ({
-    flag: `--${flag}`,
-    path: `${GROUP_PATHS[group]}.${field}`,
-    kind,
-  })),
-).filter(({ flag }) => flag !== '--constraint');
-
-/** The paths of the other flags that have one value. */
-const SINGLE_VALUES: Readonly<Record<string, string>> = {
-  '--log-driver': 'TaskTemplate.LogDriver.Name',
-  '--max-concurrent': 'Mode.ReplicatedJob.MaxConcurrent',
-};
-
-/** The paths of the flags that add an item to a list. */
-const LISTS: readonly (readonly [flag: string, path: string])[] = [
-  ...FIELDS.flatMap(({ flag, path, kind }) => (kind === 'list' ? [[flag, path] as const] : [])),
-  ['--cap-add', `${CONTAINER}.CapabilityAdd`],
-  ['--cap-drop', `${CONTAINER}.CapabilityDrop`],
-];
-
-/** The paths of the flags that take `KEY=VALUE`. */
-const MAPS = Object.entries({
-  '--label': 'Labels',
-  '--container-label': `${CONTAINER}.Labels`,
-  '--sysctl': `${CONTAINER}.Sysctls`,
-  '--log-opt': 'TaskTemplate.LogDriver.Options',
-});
 
 /** The fields that are checked, of each flag that has a long form. */
 const LONG_FORMS: Readonly<Record<string, readonly string[]>> = {

@@ -1,8 +1,11 @@
 /** Describes what an `inspect` check found, in the terms of Docker's documentation instead of API field names. */
 import { t } from '@lingui/core/macro';
 import { shortList } from '../../diagnosis/words/wording.ts';
+import type * as api from '../../docker/engine-api.ts';
 import { formatBinarySize } from '../../lib/memory-bytes.ts';
+import { serviceFlags } from '../../stacks/recreate/swarm-commands.ts';
 import type { TrialCheck } from '../format/check.ts';
+import { flagAt } from './flag-paths.ts';
 
 export type InspectCheck = Extract<TrialCheck, { inspect: string }>;
 
@@ -28,6 +31,9 @@ const FIELDS: Readonly<Record<string, (name: string, value: string) => string>> 
   'EndpointSpec.Mode': (name, value) => t`Endpoint mode of ${name}: ${value}.`,
   'Ports.TargetPort': (name, value) => t`Container ports that ${name} publishes: ${value}.`,
   'Ports.PublishMode': (name, value) => t`Publish mode of ${name}: ${value}.`,
+  'Networks.Aliases': (name, value) => t`Network aliases of ${name}: ${value}.`,
+  'TaskTemplate.ForceUpdate': (name, value) => t`Forced updates of ${name}: ${value}.`,
+  Driver: (name, value) => t`Driver of ${name}: ${value}.`,
   'ManagerStatus.Addr': (name, value) => t`Advertised address of ${name}: ${value}.`,
   'Raft.SnapshotInterval': (_, value) => t`Log entries between snapshots: ${value}.`,
   'EncryptionConfig.AutoLockManagers': (_, value) => (value === 'true' ? t`Autolock is on.` : t`Autolock is off.`),
@@ -44,8 +50,24 @@ const COMMAND = /\.(Command|Args|Healthcheck\.Test)$/;
 
 export const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
-/** `values` are those that the field has. */
-export function inspectText({ inspect, field, contains, on }: InspectCheck, values: readonly unknown[]): string {
+const NETWORK_FLAGS: Readonly<Record<string, string>> = {
+  Attachable: '--attachable',
+  Internal: '--internal',
+  'Options.encrypted': '--opt encrypted',
+};
+
+/** `given` are the uses of the flag that would recreate the object. */
+function flagText(name: string, flag: string, given: readonly string[]): string {
+  const flags = given.join(' ');
+  return flags ? t`${name} has \`${flags}\`.` : t`${name} does not set \`${flag}\`.`;
+}
+
+/** `values` are those that the field has. `spec` is the inspected object's, if that is a service. */
+export function inspectText(
+  { inspect, field, contains, on }: InspectCheck,
+  values: readonly unknown[],
+  spec?: api.ServiceSpec,
+): string {
   const name = inspect.replace(/(\/json)?(\?.*)?$/, '').replace(/.*\//, '');
   const network = /^NetworkSettings\.Networks\.([^.]+)$/.exec(field)?.[1];
   if (network)
@@ -55,6 +77,16 @@ export function inspectText({ inspect, field, contains, on }: InspectCheck, valu
   const value = valueText(field, values);
   const sentence = Object.entries(FIELDS).find(([end]) => `.${field}`.endsWith(`.${end}`))?.[1];
   if (sentence && isPlain) return sentence(name, value);
+  const flag = spec && flagAt(field.replace(/^Spec\./, ''));
+  if (flag)
+    return flagText(
+      name,
+      flag,
+      serviceFlags(spec, []).filter((one) => one.split(/[ =]/)[0] === flag),
+    );
+  const networkFlag = inspect.startsWith('/networks/') && NETWORK_FLAGS[field];
+  if (networkFlag) return flagText(name, networkFlag, values.some((one) => one !== false) ? [networkFlag] : []);
+  if (field === 'ID' && values.length > 0) return t`${name} exists.`;
   if (contains !== undefined && /^(Spec|Options)$/.test(field))
     return values.some((one) => textOf(one).includes(contains))
       ? t`The settings of ${name} contain “${contains}”.`

@@ -1,5 +1,6 @@
 /** The `inspect` check: reads one field of an Engine API response on a copy of the cluster. */
 import { t } from '@lingui/core/macro';
+import type * as api from '../../docker/engine-api.ts';
 import { fieldsOf } from '../../protocol/fields-of.ts';
 import { text } from '../../protocol/untrusted.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
@@ -15,7 +16,8 @@ export async function tryInspect(check: InspectCheck, sandbox: Sandbox): Promise
   const values = valuesAt(body, check.field);
   const { command } = check;
   const holds = values.some((one) => matches(check, one)) && (!command || isCommand(command, values.map(textOf)));
-  return { holds, saw: inspectText(check, values) };
+  const spec = /^\/services\/[^/]+$/.test(check.inspect) ? (body as api.Service).Spec : undefined;
+  return { holds, saw: inspectText(check, values, spec) };
 }
 
 /** Throws `TrialError` if the daemon refuses, or does not answer. */

@@ -15,7 +15,7 @@ cluster: { managers: 1, workers: 2 }
 ---
 \`\`\`setup
 node1: docker network create -d overlay front && docker network create -d overlay back
-node1: docker service create -d --name web --network front --replicas 2 -p 80:80 --limit-memory 256M -l a.b=c nginx:1.26
+node1: docker service create -d --name web --network front --replicas 2 -p 80:80 --limit-memory 256M --limit-cpu 0.5 -l a.b=c nginx:1.26
 node1: docker service create -d --name api --network front --network back -e A=b traefik/whoami
 node1: docker service create -d --name cache --network back redis:7
 node1: docker service create -d --name open --network back -p 6380:6379 redis:7
@@ -50,10 +50,34 @@ test.each([
     true,
     'Memory limit of web: 256MiB.',
   ],
+  [{ inspect: '/services/web', field: 'Spec.Labels.a.b', is: 'c' }, true, 'web has `--label a.b=c`.'],
   [
-    { inspect: '/services/web', field: 'Spec.Labels.a.b', is: 'c' },
-    true,
-    'Inspecting web shows c in the field Spec.Labels.a.b.',
+    { inspect: '/services/web', field: 'Spec.UpdateConfig.Delay', is: 1e10 },
+    false,
+    'web does not set `--update-delay`.',
+  ],
+  [
+    { inspect: '/services/web', field: 'Spec.TaskTemplate.Resources.Limits.NanoCPUs', is: 1e9 },
+    false,
+    'web has `--limit-cpu 0.5`.',
+  ],
+  [
+    { inspect: '/services/web', field: 'Spec.TaskTemplate.ForceUpdate', is: { min: 1 } },
+    false,
+    'Forced updates of web: ',
+  ],
+  [
+    { inspect: '/services/db', field: 'Spec.TaskTemplate.ContainerSpec.Mounts.ReadOnly', is: true },
+    false,
+    'db has `--mount ',
+  ],
+  [{ inspect: '/networks/back', field: 'Attachable', is: true }, false, 'back does not set `--attachable`.'],
+  [{ inspect: '/networks/back', field: 'Driver', is: 'overlay' }, true, 'Driver of back: overlay.'],
+  [{ inspect: '/networks/back', field: 'Scope', is: 'swarm' }, true, 'Inspecting back shows swarm in the field Scope.'],
+  [
+    after(['wait 1'], { tasks: 'web', state: 'running', count: 3, image: 'nginx:1.26' }),
+    false,
+    '2 tasks of web run nginx:1.26, and the goal is 3.',
   ],
   [
     { inspect: '/services/api', field: 'Spec.TaskTemplate.ContainerSpec.Env', is: 'A=c' },
