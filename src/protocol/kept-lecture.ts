@@ -1,6 +1,6 @@
 /** What passes between the page and the worker while a lecture is kept as a lesson. Moves are in a lesson's syntax. */
 import type { EventId, Micros } from './events.ts';
-import type { AskedNote, ShownNote } from './lecture-note.ts';
+import type { AskedNote, Printed, ShownNote } from './lecture-note.ts';
 import type { Decisions } from './replay.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -90,6 +90,8 @@ export interface Lecture {
   endsAt: Micros;
   /** The services whose tasks still keep failing at the end. Their state is a matter of the moment, and is not compared. */
   unsteady: readonly string[];
+  /** The kind of each command's output in class, where that is known. */
+  printed?: readonly { move: string; at: Micros; kind: Printed }[] | undefined;
   /** Some of the teacher's own text is withheld. */
   lacksText?: boolean;
 }
@@ -99,7 +101,7 @@ export interface ChapterPlan extends Pick<LectureChapter, 'moves' | 'times' | 'f
   form: 'plain' | 'prediction' | 'exercise';
 }
 
-export interface ReplayPlan extends Pick<Lecture, 'opening' | 'decisions' | 'end' | 'endsAt' | 'unsteady'> {
+export interface ReplayPlan extends Pick<Lecture, 'opening' | 'decisions' | 'end' | 'endsAt' | 'unsteady' | 'printed'> {
   /** It has the class's changes to the cluster, and no others. */
   isAsInClass: boolean;
   chapters: readonly ChapterPlan[];
@@ -144,6 +146,7 @@ export interface StateDifference {
 /** `chapter` is an index in the plan. */
 export type LectureDifference = { chapter: number } & (
   | { is: 'fails'; move: string; message: string }
+  | { is: 'prints'; move: string; inClass: Printed; inReplay: Printed }
   | StateDifference
 );
 

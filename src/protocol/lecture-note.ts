@@ -9,8 +9,11 @@ import type { UserAction } from './undo.ts';
 export type LectureNote =
   /** A command line begins. `line` pairs it with its end. `command` is empty if the line's words are kept out. */
   | { is: 'typed'; line: number; host: string; command: string }
-  /** `stdin` is what the command has read from the keyboard. Its `silentLines`, counted from 0, were not echoed. */
-  | { is: 'ended'; line: number; exit: number; stdin?: string; silentLines?: readonly number[] }
+  /**
+   * `stdin` is what the command has read from the keyboard. Its `silentLines`, counted from 0, were not echoed.
+   * `printed` is an index into `PRINTED`, because masking takes every word for the user's.
+   */
+  | { is: 'ended'; line: number; exit: number; stdin?: string; silentLines?: readonly number[]; printed?: number }
   /** An editor has saved the file, or it was dropped on a terminal. Masking removes a `file` that may not leave. */
   | { is: 'saved'; host: string; file?: { path: string; text: string } }
   /** The next input comes from a click or a script, although a command is running. */
@@ -18,6 +21,22 @@ export type LectureNote =
   | { is: 'undone'; action: UserAction }
   | { is: 'followed'; sentAt: Micros }
   | PageNote;
+
+/**
+ * The kind of a line's output. Its words are not kept, because they can be private, and ids and ages differ in a replay.
+ * `mistake`: the shell or a tool could not make sense of a command.
+ */
+export const PRINTED = ['nothing', 'text', 'mistake'] as const;
+
+export type Printed = (typeof PRINTED)[number];
+
+const MISTAKE = /^(bash: |curl: (\(3\)|try |no URL))|requires (at least |exactly )?\d argument/m;
+
+/** `before` is the kind of the output so far. */
+export function printedKind(text: string, before: Printed = 'nothing'): Printed {
+  if (before === 'mistake' || MISTAKE.test(text)) return 'mistake';
+  return /\S/.test(text) ? 'text' : before;
+}
 
 export type PageNote = ShownNote | AskedNote;
 

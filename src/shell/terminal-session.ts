@@ -5,6 +5,7 @@
 
 import { parseShell } from '../lib/shell/syntax.ts';
 import type { CancelSignal } from '../protocol/api.ts';
+import { type Printed, printedKind } from '../protocol/lecture-note.ts';
 import { type Completions, commonPrefix, completeLine, displayNames, writeWord } from './line-editor/completion.ts';
 import { describedPages } from './line-editor/described-list.ts';
 import { type Expanded, expandHistory } from './line-editor/history-expansion.ts';
@@ -74,8 +75,11 @@ export class TerminalSession {
   readonly shell: Shell;
   /** Called with each command line before it runs. */
   onCommand: (source: string) => void = () => {};
-  /** Called when it has ended, with what it has read from the keyboard, and which lines of that were not echoed. */
-  onEnd: (status: number, stdin: string, silentLines: readonly number[]) => void = () => {};
+  /**
+   * Called when it has ended, with what it has read from the keyboard, which lines of that were not echoed, and the kind
+   * of its output, unless that was a display which it redrew.
+   */
+  onEnd: (status: number, stdin: string, silentLines: readonly number[], printed?: Printed) => void = () => {};
   /** Called with the current line whenever it is drawn, and with null while a command runs. */
   onLine: (line: string | null) => void = () => {};
   /** Called with the commands given to `type` that Ctrl-C or Ctrl-Z has discarded before their turn. */
@@ -382,14 +386,24 @@ export class TerminalSession {
     this.onCommand(source);
     this.onLine(null);
     this.#write(PASTE_OFF);
-    const output = this.#output();
+    let printed: Printed = 'nothing';
+    let hasEscapes = false;
+    const output = this.#output((text) => {
+      printed = printedKind(text, printed);
+      hasEscapes ||= text.includes('\x1b');
+    });
     this.#input.open(running.signal);
     const io = { stdin: this.#input, stdout: output, stderr: output, signal: running.signal };
     const status = await this.shell.execute(source, io);
     // A command may catch Ctrl-C and succeed, as `docker service create` does. It was cut short all the same, but a list
     // goes on with its next command.
     const isCut = this.#hadInterrupt && !/[;&\n]/.test(source);
-    this.onEnd(isCut ? INTERRUPTED : status, this.#input.consumed, this.#input.silentLines);
+    this.onEnd(
+      isCut ? INTERRUPTED : status,
+      this.#input.consumed,
+      this.#input.silentLines,
+      hasEscapes ? undefined : printed,
+    );
     const hint = status === 0 || status === INTERRUPTED ? null : pasteHint(source);
     if (hint) this.#notes.push(noteLine(hint));
     this.#input.close();
@@ -407,14 +421,17 @@ export class TerminalSession {
     if (!this.#running) this.#takeWaiting();
   }
 
-  #output(): OutputStream {
+  #output(onText?: (text: string) => void): OutputStream {
     const size = (): { columns: number; rows: number } => this.#size;
     return {
       closed: false,
       get terminal() {
         return size();
       },
-      write: (text) => this.#print(text),
+      write: (text) => {
+        onText?.(text);
+        this.#print(text);
+      },
     };
   }
 

@@ -6,6 +6,7 @@ import type { Micros } from '../../protocol/events.ts';
 import { writeFault } from '../../protocol/fault-syntax.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import { fieldsOf } from '../../protocol/fields-of.ts';
+import type { Printed } from '../../protocol/lecture-note.ts';
 import type { CallRequest } from '../../protocol/network-call.ts';
 import type { UserAction } from '../../protocol/undo.ts';
 import { isChange } from '../../sandbox/history/action-log.ts';
@@ -18,6 +19,7 @@ import { requestCommand } from '../../stacks/recreate/request-command.ts';
 import { toLessonFault } from '../format/fault-text.ts';
 import { isMove, MAX_CLIENT_RATE, tokenMark } from '../format/move.ts';
 import type { LectureAction, TypedLine } from './lecture-actions.ts';
+import { IS_COMPOUND, withTimeLimit } from './time-limit.ts';
 import { withKeys } from './typed-keys.ts';
 
 export interface Written {
@@ -29,6 +31,8 @@ export interface Written {
   url?: string;
   /** The name of an action that no lesson can have. */
   unwritable?: string;
+  /** The kind of output that the move must have too. */
+  printed?: Printed | undefined;
 }
 
 const SECOND: Micros = 1_000_000;
@@ -36,19 +40,19 @@ const SECOND: Micros = 1_000_000;
 const WATCHING_SECONDS = 10;
 /** These wait for the service to converge, unless they are detached. */
 const CONVERGING = /^docker service (create|update|scale|rollback)(?= )/;
-const IS_COMPOUND = /[;|&<>\n]|^\w+=/;
 
-/** `world` is the class's cluster just before the action, and `nextAt` the time of the next. `later` are the actions after it. */
+/** `world` is the class's cluster just before the action, and `nextAt` the time of the next. `earlier` and `later` are the other actions. */
 export function writeAction(
   action: LectureAction,
   world: World,
   nextAt: Micros,
+  earlier: readonly LectureAction[],
   later: readonly LectureAction[],
 ): Written {
   const { at } = action;
   switch (action.is) {
     case 'line':
-      return writeLine(action, world, nextAt, later);
+      return writeLine(action, world, nextAt, earlier, later);
     case 'saved':
       return { move: `${action.host}: ${saveCommand(action.path, action.text)}`, until: at };
     case 'undone':
@@ -62,6 +66,7 @@ function writeLine(
   line: TypedLine & { at: Micros },
   world: World,
   nextAt: Micros,
+  earlier: readonly LectureAction[],
   later: readonly LectureAction[],
 ): Written {
   const { host, at, end } = line;
@@ -79,11 +84,16 @@ function writeLine(
   const blocksShell = later.some((one) => 'host' in one && one.host === host && one.at < (end?.at ?? at));
   if ((isCut || blocksShell) && CONVERGING.test(command) && !IS_COMPOUND.test(command))
     return { move: `${host}: ${command.replace(CONVERGING, '$& -d')}`, until: at };
-  if (!isCut) return { move: `${host}: ${command}`, until: end.at };
+  // Prompts are printed only at a terminal.
+  const printed = end?.stdin || isLastWord ? undefined : end?.printed;
+  if (!isCut) return { move: `${host}: ${command}`, until: end.at, printed };
   const ran = Math.max(1, Math.round((Math.min(end?.at ?? nextAt, nextAt) - at) / SECOND));
   const seconds = line.inputs.some(isChange) ? ran : Math.min(ran, WATCHING_SECONDS);
-  const limited = IS_COMPOUND.test(command) ? `bash -c '${command.replaceAll("'", "'\\''")}'` : command;
-  return { move: `${host}: timeout ${seconds} ${limited}`, until: at + seconds * SECOND };
+  const before = earlier.flatMap((one) => (one.is === 'line' && one.host === host ? one.command : []));
+  const until = at + seconds * SECOND;
+  // What it printed may have come after the time that it now gets.
+  const isShortened = !end || until + SECOND <= end.at;
+  return { move: `${host}: ${withTimeLimit(command, seconds, before)}`, until, ...(!isShortened && { printed }) };
 }
 
 function withTokenPlaceholders(command: string, host: string, world: World): string {

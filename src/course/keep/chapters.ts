@@ -196,7 +196,7 @@ function chapterOf({ subject, names, members, follows }: Group, { shown }: Remar
     moves: lines.map(([move]) => move),
     times: lines.map(([, at]) => at),
     failing: members.flatMap((member) =>
-      hasFailed(member) || member.move?.includes(': timeout ') ? member.move! : [],
+      hasFailed(member) || / timeout \d+ /.test(member.move ?? '') ? member.move! : [],
     ),
     shown: 'is' in view ? view : null,
     follows,

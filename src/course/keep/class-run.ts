@@ -88,7 +88,8 @@ export async function observeClass(
     await playWhile(at - 1);
     replayer.playToPosition({ at, executed: session.inputs[index]!.after, inputs: index });
     close();
-    const written = writeAction(action, world, actions[number + 1]?.at ?? session.at, actions.slice(number + 1));
+    const [earlier, later] = [actions.slice(0, number), actions.slice(number + 1)];
+    const written = writeAction(action, world, later[0]?.at ?? session.at, earlier, later);
     const open = { isOvertaken: false, isHeld: false, nextAt: at, end: {}, nodes: 0 };
     observed.push({ ...written, ...open, action, events: [], activeUntil: at });
   }

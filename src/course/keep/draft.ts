@@ -42,7 +42,7 @@ const LOOKS: readonly Topic[] = ['request', 'browse', 'what-if'];
 export const changesCluster = ({ topic }: LectureChapter): boolean => ![...LOOKS, ...FALSE_STARTS].includes(topic);
 
 export function planOf(lecture: Lecture, draft: Draft): ReplayPlan {
-  const { opening, decisions, end, endsAt, unsteady } = lecture;
+  const { opening, decisions, end, endsAt, unsteady, printed } = lecture;
   const ticked = tickedOf(draft);
   const chapters = ticked.map(({ moves, times, failing, end, form, asked }) => ({
     moves,
@@ -52,7 +52,7 @@ export function planOf(lecture: Lecture, draft: Draft): ReplayPlan {
     form: asked ? 'plain' : form,
   }));
   const isAsInClass = leftOut(lecture, draft).length === 0 && ticked.every(({ topic }) => topic !== 'undone');
-  return { opening, decisions, end, endsAt, unsteady, chapters, isAsInClass };
+  return { opening, decisions, end, endsAt, unsteady, printed, chapters, isAsInClass };
 }
 
 /** Returns the lecture's chapters that changed the cluster, and are not in the lesson. */
@@ -93,7 +93,13 @@ export function joinedWithEarlier(draft: Draft, key: number): Draft {
 
 /** The chapter's commands and faults, each on one line. */
 export const labelsOf = ({ moves }: Pick<LectureChapter, 'moves'>): string[] =>
-  moves.map(parseMove).flatMap((move) => (move.kind === 'wait' ? [] : moveLabel(move).split('\n')[0]!));
+  moves.map(parseMove).flatMap((move) =>
+    move.kind === 'wait'
+      ? []
+      : moveLabel(move)
+          .replace(/\s*\\\n\s*/g, ' ')
+          .split('\n')[0]!,
+  );
 
 /** A What if starts as a question, unless nothing else could be believed. One of 2.0.0 was a question in any case. */
 const isQuestion = (asked: AskedNote): boolean => !asked.wrong || wrongAnswersToQuestion(asked).length > 0;
@@ -101,5 +107,7 @@ const isQuestion = (asked: AskedNote): boolean => !asked.wrong || wrongAnswersTo
 function questionOf(chapter: LectureChapter): string {
   const { asked, topic, title } = chapter;
   const [command = ''] = labelsOf(chapter);
-  return asked?.title ?? (topic === 'failed' ? t`What happens after \`${command}\`?` : t`${title}: what happens?`);
+  // A title that is only the command's beginning may lack the value that decides the answer.
+  const quotesCommand = topic === 'failed' || title.endsWith('…');
+  return asked?.title ?? (quotesCommand ? t`What happens after \`${command}\`?` : t`${title}: what happens?`);
 }

@@ -1,6 +1,12 @@
 /** Divides a branch's inputs into the teacher's actions, with the help of its notes (`protocol/lecture-note.ts`). */
 import type { Micros } from '../../protocol/events.ts';
-import type { AskedNote, LectureNote, ShownNote } from '../../protocol/lecture-note.ts';
+import {
+  type AskedNote,
+  type LectureNote,
+  PRINTED,
+  type Printed,
+  type ShownNote,
+} from '../../protocol/lecture-note.ts';
 import type { UserAction } from '../../protocol/undo.ts';
 import { MANAGERS_TABLE } from '../../protocol/what-if.ts';
 import { isChange } from '../../sandbox/history/action-log.ts';
@@ -22,7 +28,7 @@ export interface TypedLine {
   /** The inputs that it has made, without writes that were refused. */
   inputs: RecordedInput[];
   /** Absent if it still ran when the history ended, or the page was loaded again. */
-  end?: { at: Micros; exit: number; stdin: string };
+  end?: { at: Micros; exit: number; stdin: string; printed?: Printed | undefined };
 }
 
 /** The notes that are no actions. */
@@ -37,6 +43,7 @@ export const BEFORE_ANY_ACTION: Micros = -1;
 
 /** These act on the terminal or the history. After a login, the remote shell's lines have notes of their own. */
 const NO_ACTION = /^(|clear|reset|undo|redo|history|help|exit|logout|(docker-machine )?ssh( -\S+)* \S+)$/;
+const SWARM_READ = /^docker (node|service|stack|network) (ls|ps|inspect|services)\b[^;&$`]*$/;
 /** The file's version stands for the editor. */
 const EDITOR = /^(sudo\s+)?(nano|vim?|edit)(\s[^;&|]*)?(;|&&|$)/;
 
@@ -74,6 +81,9 @@ class ActionReader {
     if (input.kind === 'request' && this.#rejected.has(input.id)) return;
     const lines = isClick ? [] : [...this.#running.values()];
     const line = lines.findLast(({ host }) => 'host' in input && input.host === host) ?? lines.at(-1);
+    // A read that was typed during slow motion has waited for its end, and a lesson's line does not wait.
+    const isFirstOfRead = input.kind === 'request' && line?.inputs.length === 0 && SWARM_READ.test(line.command);
+    if (isFirstOfRead && line === this.actions.at(-1) && at > line.at) Object.assign(line, { at, index });
     if (line?.command) line.inputs.push(input);
     else if (isClick || input.kind === 'fault' || (input.kind === 'request' && isChange(input) && !this.#hasJob))
       this.actions.push({ is: 'input', input, index, at });
@@ -102,7 +112,8 @@ class ActionReader {
       }
       case 'ended': {
         const line = this.#running.get(note.line);
-        if (line) line.end = { at: place.at, exit: note.exit, stdin: note.stdin ?? '' };
+        if (line)
+          line.end = { at: place.at, exit: note.exit, stdin: note.stdin ?? '', printed: PRINTED[note.printed ?? -1] };
         return void this.#running.delete(note.line);
       }
       case 'saved':

@@ -50,6 +50,9 @@ export async function readLecture(
     end: clusterStateOf(world),
     endsAt: world.now,
     unsteady,
+    printed: observed.flatMap(({ move, action, printed }) =>
+      move && printed ? { move, at: action.at, kind: printed } : [],
+    ),
   };
   return { lecture, world };
 }

@@ -9,6 +9,7 @@ import type {
   ReplayedChapter,
   ReplayPlan,
 } from '../../protocol/kept-lecture.ts';
+import { printedKind } from '../../protocol/lecture-note.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { firstTriggerOf } from '../../protocol/story.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
@@ -33,6 +34,8 @@ interface Played extends ReplayedChapter {
   end: ClusterState;
   /** The first move that has failed, although it worked in class. */
   failure?: { move: string; message: string };
+  /** The output of each move that has run. */
+  screens: readonly (readonly string[] | undefined)[];
 }
 
 /**
@@ -64,7 +67,7 @@ async function record(
   const { start, travel, sandbox } = await openRecording(recording, steering, platform);
   const { world } = sandbox;
   const player = new ChapterPlayer(sandbox, recording.lines, yieldIfDue);
-  const seen: Omit<Played, 'lines' | 'commands'>[] = [];
+  const seen: Omit<Played, 'lines' | 'commands' | 'screens'>[] = [];
   await player.openStep(0);
   for (const [index, { form, moves }] of chapters.entries()) {
     const before = form === 'plain' ? null : new StepPlayer(sandbox, yieldIfDue).fork();
@@ -91,7 +94,7 @@ async function record(
   if (endsLate && last) last.lines = [...last.lines, withTime('wait 0', plan.endsAt)];
   return {
     link,
-    chapters: played.map(({ end: _end, failure: _failure, ...chapter }) => chapter),
+    chapters: played.map(({ end: _end, failure: _failure, screens: _screens, ...chapter }) => chapter),
     difference: firstDifference(plan, played),
     unsteady,
     recorded,
@@ -127,7 +130,7 @@ class ChapterPlayer extends RecordingPlayer {
     };
   }
 
-  resultsOf(step: number, { moves, failing }: ChapterPlan): Pick<Played, 'lines' | 'commands' | 'failure'> {
+  resultsOf(step: number, { moves, failing }: ChapterPlan): Pick<Played, 'lines' | 'commands' | 'failure' | 'screens'> {
     const { first } = stretchOf(this, step);
     const results = moves.map((written, index) => ({
       written,
@@ -146,6 +149,7 @@ class ChapterPlayer extends RecordingPlayer {
           ? { host: move.host, command: move.command, output: screen }
           : [],
       ),
+      screens: results.map(({ screen }) => screen),
       ...(failure && { failure }),
     };
   }
@@ -176,11 +180,29 @@ class ChapterPlayer extends RecordingPlayer {
 function firstDifference(plan: ReplayPlan, played: readonly Played[]): LectureDifference | null {
   const last = played.length - 1;
   const lasting = differingNames(plan.end, played[last]!.end, plan.unsteady);
-  for (const [chapter, { end, failure }] of played.entries()) {
+  for (const [chapter, { end, failure, screens }] of played.entries()) {
     const inClass = chapter === last ? plan.end : plan.isAsInClass && plan.chapters[chapter]!.end;
     if (failure) return { chapter, is: 'fails', ...failure };
     const name = inClass && lasting.find((one) => inClass[one] !== end[one]);
     if (name) return { chapter, ...stateDifference(name, inClass, end) };
+    const output = plan.isAsInClass && outputDifference(plan, chapter, screens);
+    if (output) return output;
   }
   return null;
+}
+
+/** Finds a command that has lost its output, or has gained an error about a mistake. */
+function outputDifference(
+  plan: ReplayPlan,
+  chapter: number,
+  screens: Played['screens'],
+): LectureDifference | undefined {
+  const { moves, times } = plan.chapters[chapter]!;
+  return moves.flatMap((move, index): LectureDifference | [] => {
+    const inClass = plan.printed?.find((one) => one.move === move && one.at === times[index])?.kind;
+    const screen = screens[index];
+    if (!inClass || !screen) return [];
+    const inReplay = printedKind(screen.join('\n'));
+    return inReplay === inClass || inReplay === 'text' ? [] : { chapter, is: 'prints', move, inClass, inReplay };
+  })[0];
 }

@@ -1,6 +1,7 @@
 /** Says what an action is about, and gives a chapter of such actions its title. */
 import { plural, t } from '@lingui/core/macro';
 import { shortList } from '../../diagnosis/words/wording.ts';
+import { shortenCommand } from '../../lib/text/shorten-command.ts';
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import { isKind } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
@@ -9,6 +10,7 @@ import { isChange } from '../../sandbox/history/action-log.ts';
 import { faultLabel } from '../format/fault-text.ts';
 import { moveLabel, parseMove } from '../format/move.ts';
 import type { Observed } from './class-run.ts';
+import { labelsOf } from './draft.ts';
 import { inputsOf } from './lecture-actions.ts';
 
 export interface Subject {
@@ -59,8 +61,8 @@ export function requestSubject({ action, url }: Observed): Subject {
 
 /** The action's own words, shortened. */
 export function commandTitle({ move, unwritable = '' }: Pick<Observed, 'move' | 'unwritable'>): string {
-  const label = move === null ? unwritable : moveLabel(parseMove(move)).split('\n')[0]!;
-  return label.length > MAX_TITLE ? `${label.slice(0, MAX_TITLE).replace(/\s+\S*$/, '')} …` : label;
+  const label = move === null ? unwritable : (labelsOf({ moves: [move] })[0] ?? moveLabel(parseMove(move)));
+  return shortenCommand(label, MAX_TITLE);
 }
 
 const swarmTitle: Subject['title'] = (names, nodes) =>

@@ -224,6 +224,7 @@ const lectureNote = v.variant('is', [
     exit: v.number(),
     stdin: v.optional(v.string()),
     silentLines: v.optional(v.array(count())),
+    printed: v.optional(count()),
   }),
   v.object({ is: v.literal('saved'), host: name, file: v.optional(v.object({ path: v.string(), text: v.string() })) }),
   v.object({ is: v.literal('clicked') }),

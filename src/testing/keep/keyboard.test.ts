@@ -54,3 +54,40 @@ test('what `read` has read stays in its variable, and is private if it was not s
   const shown = JSON.stringify(teacher.received.filter(({ type }) => type !== 'result'));
   expect([shown.includes('Password: '), shown.match(/hedgehog|otter|heron/g)]).toEqual([true, null]);
 });
+
+test('a loop that Ctrl-C has ended keeps the variables and functions of its shell', async () => {
+  const teacher = await Teacher.at('1+0');
+  await teacher.type('WORD="two words"; n=5; greet() { echo "hello $WORD"; }', 1);
+  await answer(teacher, 'while true; do greet; echo $((n + 1)); sleep 9; done', '\x03');
+  await answer(teacher, 'OWN=mine; for i in 1 2; do echo $OWN$i; sleep 9; done', '\x03');
+  await teacher.type('echo $OWN', 1);
+  await answer(teacher, 'cd /tmp && while :; do pwd; sleep 9; done', '\x03');
+  await teacher.type('pwd', 1);
+  const kept = await teacher.keep(undefined, true);
+  expect(outputsOf(kept)).toEqual(['', 'hello two words\n6', 'mine1', 'mine', '/tmp', '/tmp']);
+  expect(kept.replay.difference).toBeNull();
+});
+
+test('a command that prints nothing, although it did in class, is a difference', async () => {
+  const teacher = await Teacher.at('1+0');
+  await answer(teacher, 'while true; do LAST=seen; sleep 9; done', '\x03');
+  await teacher.type('echo $LAST', 1);
+  expect((await teacher.keep(undefined, true)).replay.difference).toMatchObject({
+    is: 'prints',
+    move: 'node1: echo $LAST',
+    inClass: 'text',
+    inReplay: 'nothing',
+  });
+});
+
+test('a question has its whole command', async () => {
+  const teacher = await Teacher.at('first-swarm');
+  await teacher.type('docker service updat --update-order start-first \\\n  --update-delay 10s web', 1);
+  const long = 'docker swarm update --task-history-limit 2 --dispatcher-heartbeat 10s';
+  await teacher.type(long, 3);
+  const { draft } = await teacher.keep(undefined, true);
+  expect(draft.chapters.map(({ prediction }) => prediction.question).slice(-2)).toEqual([
+    'What happens after `docker service updat --update-order start-first --update-delay 10s web`?',
+    `What happens after \`${long}\`?`,
+  ]);
+});

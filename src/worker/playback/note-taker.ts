@@ -1,14 +1,14 @@
 /** Writes notes (`protocol/lecture-note.ts`) into the current branch. A note starts no branch, and no Undo counts it. */
 import { deepEqual } from '../../lib/deep-equal.ts';
-import type { LectureNote, PageNote, ShownNote } from '../../protocol/lecture-note.ts';
+import { type LectureNote, type PageNote, PRINTED, type Printed, type ShownNote } from '../../protocol/lecture-note.ts';
 import type { Cut } from '../../sandbox/history/action-log.ts';
 import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 
 type TypedNote = Extract<LectureNote, { is: 'typed' }>;
 
-/** Takes a command's exit status, and what it has read from the keyboard. */
-export type EndLine = (exit: number, stdin?: string, silentLines?: readonly number[]) => void;
+/** Takes a command's exit status, what it has read from the keyboard, and the kind of its output. */
+export type EndLine = (exit: number, stdin?: string, silentLines?: readonly number[], printed?: Printed) => void;
 
 const AT_FIRST: ShownNote = { is: 'shown', view: 'cluster', on: [], off: [] };
 
@@ -36,13 +36,20 @@ export class NoteTaker {
     this.#running++;
     this.#pending = note;
     this.beforeInput();
-    return (exit, stdin, silentLines = []) => {
+    return (exit, stdin, silentLines = [], printed) => {
       this.#running--;
       if (this.#pending === note) this.#pending = null;
       // Undo, or a change of branch, may have taken the line away.
       const typed = this.#travel.branch.recording.inputs[note.line];
       const keys = stdin && !isKeptOut && { stdin, ...(silentLines.length > 0 && { silentLines }) };
-      if (typed?.kind === 'note' && typed.note === note) this.add({ is: 'ended', line: note.line, exit, ...keys });
+      if (typed?.kind === 'note' && typed.note === note)
+        this.add({
+          is: 'ended',
+          line: note.line,
+          exit,
+          ...keys,
+          ...(printed && { printed: PRINTED.indexOf(printed) }),
+        });
     };
   }
 

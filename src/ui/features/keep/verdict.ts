@@ -72,6 +72,12 @@ export function differenceText(difference: LectureDifference): string {
     const { message } = difference;
     return t`“${command}” worked in class, but now fails: ${message}`;
   }
+  if (difference.is === 'prints') {
+    const [command = ''] = labelsOf({ moves: [difference.move] });
+    return difference.inReplay === 'nothing'
+      ? t`“${command}” printed something in class, but now prints nothing.`
+      : t`“${command}” now prints an error that it did not print in class.`;
+  }
   const { name } = difference;
   // Only running tasks are compared.
   const missing = (difference.inClass ?? difference.inReplay)?.startsWith('running ') ? t`not running` : t`absent`;

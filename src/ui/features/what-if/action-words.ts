@@ -2,13 +2,15 @@
 import { t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { faultLabel } from '../../../course/format/fault-text.ts';
+import { shortenCommand } from '../../../lib/text/shorten-command.ts';
 import { readFault } from '../../../protocol/fault-syntax.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { UserAction } from '../../../protocol/undo.ts';
 import { actionName } from '../../actions/action-name.ts';
 
 const MAX_NAMED = 3;
-const MAX_COMMAND = 48;
+/** A kept lesson has only the question to say what was run, so it has room for several options. */
+const MAX_COMMAND = 120;
 
 const listOf = (items: readonly string[]): string => new Intl.ListFormat(i18n.locale).format(items);
 
@@ -50,9 +52,7 @@ function actionText(action: UserAction): string {
     case 'add-node':
       return action.role === 'manager' ? t`a manager joined` : t`a worker joined`;
     default: {
-      const whole = actionName(action, true);
-      // The masking of a picture would not recognise a part of a private value, so it ends before a word.
-      const command = whole.length > MAX_COMMAND ? `${whole.slice(0, MAX_COMMAND).replace(/\S*$/, '')}…` : whole;
+      const command = shortenCommand(actionName(action, true), MAX_COMMAND);
       return t`you ran “${command}”`;
     }
   }
