@@ -28,12 +28,12 @@ const NAMED_NODE =
 
 /**
  * `terminals` is the number that the front matter asks for. The first host forms or leads the swarm. `infersHosts` is the
- * reading rule `hosts`, and `readsNames` the rule `sections`.
+ * reading rule `hosts`, `readsNames` the rule `sections`, and `readsGroups` the rule `groups`.
  */
 export function guessSetup(
   listings: readonly Listing[],
   terminals: number,
-  { infersHosts, readsNames }: { infersHosts: boolean; readsNames: boolean },
+  { infersHosts, readsNames, readsGroups }: Record<'infersHosts' | 'readsNames' | 'readsGroups', boolean>,
 ): SheetSetup {
   const segments = listings.flatMap((listing) => listing.segments);
   const commands = segments.filter(({ kind }) => kind === 'command');
@@ -73,7 +73,7 @@ export function guessSetup(
   let hosts = distinctHostNames([...promptHosts, ...others, ...mentionedHosts]);
   const [firstShown, secondShown] = distinctHostNames([...promptHosts, ...listedHosts]);
   // Names that only the text gives count unless prompts or rows show the hosts under others.
-  const inProse = hostsNamedInProse(readsNames && terminals === 0 ? listings : []);
+  const inProse = hostsNamedInProse(readsNames && terminals === 0 ? listings : [], readsGroups);
   const agrees = !secondShown || hosts.some((host) => inProse.names.includes(host.toLowerCase()));
   const ownNames = agrees ? inProse.names.filter((name) => !name.match(COMMON_HOST_NAME)) : [];
   hosts = distinctHostNames([...hosts, ...ownNames]);

@@ -77,13 +77,18 @@ export class HostAssignment {
     listings: readonly Listing[],
     setup: SheetSetup,
     tokens: ReadonlyMap<string, Role>,
-    { infersHosts, followsProse, followsSections }: Record<'infersHosts' | 'followsProse' | 'followsSections', boolean>,
+    {
+      infersHosts,
+      followsProse,
+      followsSections,
+      followsGroups,
+    }: Record<'infersHosts' | 'followsProse' | 'followsSections' | 'followsGroups', boolean>,
   ) {
     this.#infersHosts = infersHosts;
     this.#followsProse = followsProse;
     this.hosts = [...setup.hosts];
     const swarm = { hosts: this.hosts, members: this.#members, leader: (): string => this.#leader };
-    this.#guide = new ProseGuide(swarm, /* isMuted */ !this.#followsProse);
+    this.#guide = new ProseGuide(swarm, /* isMuted */ !this.#followsProse, followsGroups);
     this.#tokens = tokens;
     this.#isLaptop = setup.start === 'laptop';
     this.#hasMachines = !this.#isLaptop;

@@ -3,6 +3,7 @@
  * `place-commands.ts` shows it each block in turn, and asks it about commands that have no prompt.
  */
 import { ACTS_ON_ITS_HOST, isInit, isJoin, needsManager, roleNamed, USES_CONTAINER } from './command-shapes.ts';
+import { groupInProse } from './prose-groups.ts';
 import { hostLists, placeInProse, type StatedPlace, sentencesOf } from './prose-hosts.ts';
 import { joinRoleInProse, rolesInProse } from './prose-roles.ts';
 import type { Segment } from './read-code.ts';
@@ -39,6 +40,9 @@ export class ProseGuide {
   chosenManager: string | undefined;
   readonly #swarm: Swarm;
   readonly #isMuted: boolean;
+  readonly #followsGroups: boolean;
+  /** The two hosts that the text has named together last. */
+  #pair: readonly string[] = [];
   /** The roles that the text has given by name to hosts that have yet to join. */
   readonly #plannedRoles = new Map<string, Role>();
   /** The joins that the text shows only once, by the further hosts that are to run them. */
@@ -47,7 +51,8 @@ export class ProseGuide {
   readonly #stopped = new Set<string>();
 
   /** A muted guide learns nothing, so that a sheet saved by an earlier release keeps its parts. */
-  constructor(swarm: Swarm, isMuted: boolean) {
+  constructor(swarm: Swarm, isMuted: boolean, followsGroups: boolean) {
+    this.#followsGroups = followsGroups;
     this.#swarm = swarm;
     this.#isMuted = isMuted;
   }
@@ -101,7 +106,7 @@ export class ProseGuide {
     if (!commands.some((command) => /node (promote|demote|update)/.test(command)))
       for (const [host, role] of rolesInProse(text, hosts)) if (!members.has(host)) this.#plannedRoles.set(host, role);
     this.joinRole = joinRoleInProse(text) ?? (isComment ? this.joinRole : undefined);
-    const own = placeInProse(text, hosts);
+    const own = this.#placeIn(text, commands);
     const place = heading ? { ...heading, expectsError: own.expectsError } : own;
     if (isComment && place.hosts.length === 0 && !place.manager) return undefined;
     if (place.manager === 'leader' && place.hosts.length === 0 && this.#stopped.size === 0)
@@ -122,6 +127,19 @@ export class ProseGuide {
     if (!this.roleOf(manager)) this.#plannedRoles.set(manager, 'Manager');
     this.chosenManager = manager;
     return manager;
+  }
+
+  /** A group is the place of commands that any host can run. */
+  #placeIn(text: string, commands: readonly string[]): StatedPlace {
+    const { hosts: all } = this.#swarm;
+    const place = placeInProse(text, all);
+    this.#pair = hostLists(text, all).findLast((list) => list.hosts.length === 2)?.hosts ?? this.#pair;
+    const isForOneHost = commands.some((command) => needsManager(command) || isInit(command) || isJoin(command));
+    if (!this.#followsGroups || isForOneHost) return place;
+    const managers = all.filter((host) => this.roleOf(host) === 'Manager');
+    const workers = all.filter((host) => !managers.includes(host));
+    const hosts = groupInProse(text, { all, workers, managers, pair: this.#pair });
+    return hosts.length > 1 ? { hosts, isCertain: true, expectsError: place.expectsError } : place;
   }
 
   /** For "on node2 and node3", puts a block's commands on the first host, and returns copies for the others. */

@@ -15,6 +15,15 @@ const INTRODUCTION = new RegExp(
   String.raw`\b${MACHINE}s(?:,? (?:are |which are )?(?:called|named)|(?<=\b(?:our|your|my|two|three|four|five) \w+)(?: are|:)) (${LIST})(?= ?[.:(]|$)`,
   'g',
 );
+/** The rule `groups` also finds these: "join both beta and gamma", "log in to alpha" and "three VMs, alpha, beta and gamma". */
+const FURTHER_PLACE = new RegExp(
+  String.raw`\b(?:(?:on|join) both(?= ${NAME} and )|(?:ssh|log ?(?:in|on)) (?:to|into)) (${LIST})(?= ?[,:.(]|$| (?:and|to|as|so|with)\b)`,
+  'g',
+);
+const FURTHER_INTRODUCTION = new RegExp(
+  String.raw`\b(?:two|three|four|five) (?:\w+ )?${MACHINE}s[,:] (?=[^.:]* and )(${LIST})(?= ?[.:]|$)`,
+  'g',
+);
 /** Words that stand where a host's name would: systems, occasions, pronouns, roles and states. */
 const NO_NAME = new RegExp(
   `^(?:${`linux mac macos osx windows wsl2? ubuntu.* debian.* centos.* rhel.* fedora alpine arch aws ec2 gcp azure
@@ -42,16 +51,26 @@ function listsIn(sentence: string, pattern: RegExp): string[] {
 }
 
 /** Returns the hosts that the text introduces by name, or on which it has the swarm created or joined. */
-export function hostsNamedInProse(listings: readonly Listing[]): { founder: string | undefined; names: string[] } {
+export function hostsNamedInProse(
+  listings: readonly Listing[],
+  readsGroups: boolean,
+): { founder: string | undefined; names: string[] } {
+  const namesIn = (sentence: string, pattern: RegExp, further: RegExp): string[] => {
+    const names = listsIn(sentence, pattern);
+    if (!readsGroups) return names;
+    // A remark, as in "alpha (the manager), beta and gamma", must not end the list.
+    const bare = sentence.replace(/ \([^()]*\)/g, '');
+    return [...new Set([...names, ...listsIn(bare, pattern), ...listsIn(bare, further)])];
+  };
   const placesOf = (is: (command: string) => boolean): string[] =>
     listings
       .filter(({ segments }) => segments.some(({ command, host }) => is(command) && host === undefined))
       .flatMap(({ precedingText, headings }) => {
         const sentences = [headings.at(-1) ?? '', ...sentencesOf(precedingText)];
-        return sentences.map((one) => listsIn(one, PLACE)).findLast((names) => names.length > 0) ?? [];
+        return sentences.map((one) => namesIn(one, PLACE, FURTHER_PLACE)).findLast((names) => names.length > 0) ?? [];
       });
   const introduced = listings.flatMap(({ precedingText }) =>
-    sentencesOf(precedingText).flatMap((one) => listsIn(one, INTRODUCTION)),
+    sentencesOf(precedingText).flatMap((one) => namesIn(one, INTRODUCTION, FURTHER_INTRODUCTION)),
   );
   const [[founder], joining] = [placesOf(isInit), placesOf(isJoin)];
   // A single word after "on" may be anything, so it counts only beside further names.

@@ -40,11 +40,13 @@ export function readSheet(document: SheetDocument): Sheet {
   const guess = guessSetup(steps, Math.max(...pages.map(({ terminals }) => terminals)), {
     infersHosts: follows('hosts'),
     readsNames: follows('sections'),
+    readsGroups: follows('groups'),
   });
   const { hosts, defaultHost, roles, statedRoles, managers, daemons } = new HostAssignment(steps, guess, tokens, {
     infersHosts: follows('hosts'),
     followsProse: follows('prose'),
     followsSections: follows('sections'),
+    followsGroups: follows('groups'),
   });
 
   // The user's choice of hosts wins, then the cluster that already runs, then the guess. Hosts correspond by position.

@@ -93,3 +93,31 @@ test("the user's choice of a host answers the question", () => {
   const { parts } = read(NAMED + block('On delta:', 'docker ps'), { 3.1: { host: 'alpha' } });
   expect(parts.at(-1)).toEqual({ id: '3.1', kind: 'command', text: 'docker ps', host: 'alpha', path: '', page: 0 });
 });
+
+test.each([
+  block('We use three machines: alpha (the manager), beta and gamma (the workers). On alpha:', INIT) +
+    block('On both workers:', JOIN),
+  block('You have three VMs, alpha, beta and gamma.', INIT) + block('Run the printed command on both of them:', JOIN),
+  block('Log in to alpha and run:', INIT) + block('Run the printed command on both beta and gamma:', JOIN),
+  block('On alpha:', INIT) + block('Now join both `beta` and `gamma`:', JOIN),
+])('the names may stand anywhere in their sentence: %j', (start) => {
+  expect(hostsOf(start + LATER, 1)).toBe('alpha beta gamma gamma beta');
+});
+
+const PAIR = block('Our machines are called alpha and beta. On alpha:', INIT) + block('On beta:', JOIN);
+
+test.each([
+  [NAMED, 'On both workers:', 'beta gamma'],
+  [NAMED, 'Run this on both of them:', 'beta gamma'],
+  [NAMED, 'On both machines, make a folder:', 'beta gamma'],
+  [NAMED, 'On each worker:', 'beta gamma'],
+  [FORMED, 'On all three nodes:', 'node1 node2 node3'],
+  [PAIR, 'On both:', 'alpha beta'],
+  [PAIR, 'Make a folder on both machines:', 'alpha beta'],
+  [PAIR, 'Auf beiden Rechnern:', 'alpha beta'],
+  [FORMED, 'The service runs on all nodes. Make a folder:', 'node1'],
+  [FORMED, 'On both Linux and macOS:', 'node1'],
+])('a block for a group runs on each of its hosts: %#', (start, lead, expected) => {
+  const home = read(start).setup.hosts[0];
+  expect(hostsOf(start + block(lead, 'mkdir /data') + PS, 3)).toBe(`${expected} ${home}`);
+});

@@ -108,6 +108,8 @@ export const READING_RULES = [
   'prose',
   /** A heading's host holds for its whole section, the text can name hosts, and an unclear host is asked for. */
   'sections',
+  /** "On both machines" and "on each worker" mean each of those hosts, and names may stand anywhere in a sentence. */
+  'groups',
 ] as const;
 
 export type ReadingRule = (typeof READING_RULES)[number];

@@ -17,7 +17,7 @@ test('the corrections and ticks of format 1 stay on their blocks', () => {
 test('any other sheet gets the commands behind markers', () => {
   expect(partsOf(1, {})).toEqual(['1.1 docker info', '2.1 docker node lss']);
   expect(partsOf(2, { '2.1': { text: 'echo' } }, true)).toEqual(['1.1 docker info', '2.1 echo']);
-  expect(() => partsOf(6, {})).toThrow('newer version');
+  expect(() => partsOf(7, {})).toThrow('newer version');
 });
 
 test('the corrections of format 2 stay on their parts, also when it is saved again', () => {
@@ -47,16 +47,16 @@ test('every format becomes today’s, which names the rules that the sheet is re
     readSavedSheet({ swarmscopeSheet, address: '', document: { source, corrections: {}, values: {}, ...marks } }, true);
   const document = { source, corrections: {}, values: {} };
   const [first, second, third] = [['markers', 'hosts', 'prose'], ['prose'], []].map((rules) => ({
-    swarmscopeSheet: 5,
+    swarmscopeSheet: 6,
     address: '',
-    document: { ...document, skippedRules: [...rules, 'sections'] },
+    document: { ...document, skippedRules: [...rules, 'sections', 'groups'] },
   }));
   // Format 2 and 3 have marked the sheets that they took over.
   const ofFirst = [read(1, {}), read(2, { hasFormat1Parts: true }), read(3, { hasFormat1Parts: true })];
   expect(ofFirst).toEqual([first, first, first]);
   expect([read(2, {}), read(3, { hasFormat2Parts: true })]).toEqual([second, second]);
   expect([read(3, {}), read(4, {}), read(4, { skippedRules: ['prose'] })]).toEqual([third, third, second]);
-  expect([read(5, {}).document, readSavedSheet(first)]).toEqual([document, first]);
+  expect([read(6, {}).document, readSavedSheet(first)]).toEqual([document, first]);
 });
 
 test('only a sheet of format 5 has the hosts that its text names, and follows its headings', () => {
@@ -64,4 +64,11 @@ test('only a sheet of format 5 has the hosts that its text names, and follows it
   const hostsIn = (sheet) => readSheet(readSavedSheet(sheet).document).parts.map(({ host }) => host);
   expect(hostsIn(saved)).toEqual(['alpha', 'beta', 'gamma', 'gamma', 'gamma']);
   expect(hostsIn({ ...saved, swarmscopeSheet: 4 })).toEqual(['node1', 'node2', 'node3', 'node1', 'node1']);
+});
+
+test('only a sheet of format 6 sends a block to each host of a group', () => {
+  const saved = JSON.parse(readFileSync('src/testing/testdata/saved-sheets/groups.json', 'utf8'));
+  const hostsIn = (sheet) => readSheet(readSavedSheet(sheet).document).parts.map(({ host }) => host);
+  expect(hostsIn(saved)).toEqual(['alpha', 'beta', 'gamma', 'beta', 'gamma']);
+  expect(hostsIn({ ...saved, swarmscopeSheet: 5 })).toEqual(['node1', 'node2', 'node3', 'node1']);
 });

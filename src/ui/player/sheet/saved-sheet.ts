@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { READING_RULES, type ReadingRule, type SheetDocument } from '../../../course/sheets/sheet.ts';
 import { MAX_PAGES } from '../../../course/sheets/tutorial-pages.ts';
 
-export const SHEET_FORMAT = 5;
+export const SHEET_FORMAT = 6;
 
 export interface SavedSheet {
   swarmscopeSheet: typeof SHEET_FORMAT;
@@ -24,7 +24,7 @@ const setup = v.optional(v.object({ start: v.picklist(['hosts', 'swarm', 'laptop
 const location = v.pipe(v.string(), v.url(), v.regex(/^(https?|file):/));
 const title = v.optional(v.string());
 const schema = v.object({
-  swarmscopeSheet: v.picklist([1, 2, 3, 4, SHEET_FORMAT]),
+  swarmscopeSheet: v.picklist([1, 2, 3, 4, 5, SHEET_FORMAT]),
   address: v.union([v.literal(''), v.pipe(v.string(), v.url(), v.regex(/^https?:/))]),
   document: v.object({
     source: v.string(),
@@ -68,8 +68,9 @@ function migrate(
   const isInUse = hasResults || Object.keys(document.corrections).length > 0;
   const dividedBy = hasFormat1Parts ? 1 : hasFormat2Parts ? 2 : isInUse ? swarmscopeSheet : SHEET_FORMAT;
   const skipped = MISSING_RULES[dividedBy] ?? rest.skippedRules;
-  // The rule `sections` can give the hosts other names than they have in the saved cluster, even of an unused sheet.
-  const skippedRules = swarmscopeSheet < 5 ? [...(skipped ?? []), 'sections' as const] : skipped;
+  // These rules can give the hosts other names than they have in the saved cluster, even of an unused sheet.
+  const naming: ReadingRule[] = swarmscopeSheet < 5 ? ['sections', 'groups'] : ['groups'];
+  const skippedRules = swarmscopeSheet < 6 ? [...(skipped ?? []), ...naming] : skipped;
   return { swarmscopeSheet: SHEET_FORMAT, address, document: { ...rest, ...(skippedRules && { skippedRules }) } };
 }
 
