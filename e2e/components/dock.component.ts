@@ -100,6 +100,17 @@ test('a command stays in sight once its line has scrolled out', async ({ swarm, 
   await expect(pinned).toContainText('node1 $ docker service inspect web');
 });
 
+test('a command that is undone is no longer pinned', async ({ swarm, page }) => {
+  const pinned = page.locator('[data-pinned-command]');
+  await swarm.show();
+  await swarm.terminal('node1').enter('docker service scale -d web=7; seq 60');
+  await swarm.advance(2);
+  await expect(pinned).toContainText('web=7');
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  await swarm.terminal('node1').expectText('Undone');
+  await expect(pinned).toBeHidden();
+});
+
 test('a command typed after a click goes to the terminal, and presses nothing', async ({ swarm, page }) => {
   await swarm.show();
   await button(swarm.page, 'Kill the leader').click();

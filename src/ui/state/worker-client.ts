@@ -195,8 +195,8 @@ export function onTerminalOutput(listener: (host: string, data: string) => void)
   return () => terminalListeners.delete(listener);
 }
 
-/** `endpoint` is the shell's `DOCKER_HOST`. */
-type CommandListener = (host: string, command: string, endpoint?: string) => void;
+/** `endpoint` is the shell's `DOCKER_HOST`, and `serial` the number of the command's action. */
+type CommandListener = (host: string, command: string, endpoint?: string, serial?: number) => void;
 
 const commandListeners = new Set<CommandListener>();
 
@@ -257,7 +257,7 @@ function receive(message: WorkerMessage): void {
     case 'ran': {
       const { serial, runningSince = store.actions.runningSince } = message;
       if (serial !== undefined) store.noteRan(serial, runningSince);
-      for (const listener of commandListeners) listener(message.host, message.command, message.endpoint);
+      for (const listener of commandListeners) listener(message.host, message.command, message.endpoint, serial);
       return;
     }
     case 'waiting-for-code':

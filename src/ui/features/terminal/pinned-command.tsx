@@ -3,11 +3,14 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
+import { isUndone, useCluster } from '../../state/cluster-store.ts';
 import type { EnteredCommand } from './last-commands.ts';
 
 export interface Pinned extends EnteredCommand {
   /** The other machine whose daemon has got the command. */
   daemon?: string | undefined;
+  /** The number of its action, by which Undo knows it. */
+  serial?: number | undefined;
   /** The terminal does not show the command's own line. */
   isOutOfSight: boolean;
 }
@@ -15,8 +18,11 @@ export interface Pinned extends EnteredCommand {
 /** The command of each host's terminal. */
 const usePinned = create<Record<string, Pinned | null>>()(() => ({}));
 
-export const usePinnedCommand = (host: string | null): Pinned | null =>
-  usePinned((pinned) => (host !== null && pinned[host]?.isOutOfSight ? pinned[host] : null));
+/** A command that was undone is not pinned, because the picture no longer shows its effect. */
+export function usePinnedCommand(host: string | null): Pinned | null {
+  const command = usePinned((pinned) => (host !== null && pinned[host]?.isOutOfSight ? pinned[host] : null));
+  return useCluster((state) => (command?.serial !== undefined && isUndone(state, command.serial) ? null : command));
+}
 
 export function pinCommand(host: string, command: Pinned | null): void {
   if (!shallow(usePinned.getState()[host], command)) usePinned.setState({ [host]: command });

@@ -4,7 +4,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { throttled } from '../../state/throttle.ts';
 import { onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
-import { type EnteredCommand, type LastOutput, lastOutput } from './last-commands.ts';
+import { type LastOutput, lastOutput } from './last-commands.ts';
 import { type Pinned, pinCommand } from './pinned-command.tsx';
 import { remoteDaemonOf } from './remote-daemon.ts';
 
@@ -16,16 +16,19 @@ const ROWS_AFTER_MOVE = 2;
 /** The latest commands, oldest first. They complete what the terminal's rows cannot tell. */
 let recent: Omit<Pinned, 'isOutOfSight'>[] = [];
 /** The last thing that anybody has done, if it was a command. */
-let latest: EnteredCommand | null = null;
+let latest: Pick<Pinned, 'host' | 'text' | 'serial'> | null = null;
 
-onCommandRun((host, text, endpoint) => {
-  latest = { host, text };
+onCommandRun((host, text, endpoint, serial) => {
+  latest = { host, text, serial };
   const daemon = remoteDaemonOf(latest, endpoint, useCluster.getState().snapshot?.machines ?? []);
   recent = [...recent.slice(1 - MAX_RECENT), { ...latest, daemon }];
 });
 onFaultCaused(() => {
   latest = null;
 });
+
+/** A line that a backslash continues is read from the terminal as one. */
+const spaced = (text: string): string => text.replace(/(\\\n|\s)+/g, ' ').trim();
 
 /**
  * Pins the first of the last `count` commands, and returns their output. `firstShownRow` counts from the screen's top.
@@ -45,8 +48,9 @@ export function pinLastCommand(terminal: Terminal, host: string, firstShownRow: 
   }
   const entered = command === undefined ? recent.findLast((one) => one.host === host) : command;
   const isOutOfSight = !command || command.row < firstShownRow || terminal.buffer.active.type === 'alternate';
-  const daemon = recent.findLast((one) => one.host === entered?.host && one.text.trim() === entered.text)?.daemon;
-  pinCommand(host, entered ? { host: entered.host, text: entered.text, daemon, isOutOfSight } : null);
+  const { daemon, serial } =
+    recent.findLast((one) => one.host === entered?.host && spaced(one.text) === spaced(entered.text)) ?? {};
+  pinCommand(host, entered ? { host: entered.host, text: entered.text, daemon, serial, isOutOfSight } : null);
   return output;
 }
 
