@@ -125,6 +125,23 @@ test('on a phone, the picture stays in sight above the text', async ({ swarm }) 
   await expect(lesson.step).toHaveText('Read');
 });
 
+test('on a low phone, the intro shows its service whole, and Next is not where Continue was', async ({ swarm }) => {
+  const lesson = new LessonColumn(swarm);
+  await swarm.page.setViewportSize({ width: 390, height: 664 });
+  await lesson.open('ten-minutes');
+  await lesson.next.click();
+  const service = swarm.stage.locator('[data-ref^="service:"]').first();
+  await expect(service).toBeInViewport({ ratio: 0.98 });
+  await lesson.next.click();
+  await lesson.answer([1]);
+  await lesson.button('Kill a web container on node4').click();
+  const pressed = (await lesson.button('Continue').boundingBox())!;
+  await lesson.advanceUntilDone();
+  await expect(lesson.button('Watch again')).toBeVisible();
+  const next = (await lesson.next.boundingBox())!;
+  expect(next.x + next.width).toBeLessThanOrEqual(pressed.x);
+});
+
 test('a step that the sheet leaves out is offered', async ({ swarm }) => {
   const { page } = swarm;
   const create = 'docker service create --name db --mode global --network back --secret pw';

@@ -86,13 +86,19 @@ export function StepFooter({ step, className }: { step: Step; className: string 
             onClick={() => void restoreCluster()}
           />
         )}
-        {story && <Button disabled={isBusy} onClick={() => void replayStory(story)}>{t`Watch again`}</Button>}
+        {story && (
+          <Button
+            className="phone:order-last"
+            disabled={isBusy}
+            onClick={() => void replayStory(story)}
+          >{t`Watch again`}</Button>
+        )}
         {step.goals && !isAwaitingAnswer && !isPlayable && (
           <div className="flex desktop:hidden">
             <GoalControls isCompact />
           </div>
         )}
-        <PrimaryButton ref={next} />
+        <PrimaryButton ref={next} hasNeighbour={story !== undefined} />
         <p role="status" className="sr-only">
           {isComplete && step.goals ? t`Step completed.` : ''}
         </p>

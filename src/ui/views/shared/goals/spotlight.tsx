@@ -33,7 +33,10 @@ export default function Spotlight(): JSX.Element | null {
   // In a picture that scrolls, the first of the objects comes into view.
   const [first] = highlighted.keys();
   useEffect(() => {
-    if (first) objectElements().get(first)?.element.scrollIntoView(SCROLL_WITHIN_VIEW);
+    const element = first && objectElements().get(first)?.element;
+    // A card such as the list of services scrolls by itself, so the picture has to be scrolled to the card.
+    if (element)
+      for (const one of [element.closest('#stage section'), element]) one?.scrollIntoView(SCROLL_WITHIN_VIEW);
   }, [first]);
   if (highlighted.size === 0) return null;
   const outlines = [...highlighted].map(([ref, box]) => <Outline key={ref} object={ref} box={box} />);
