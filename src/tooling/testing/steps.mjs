@@ -27,12 +27,12 @@ export async function step(title, [script = '', ...args], { env = {} } = {}, sum
   const progress = setInterval(() => console.log(`...     ${title}, ${seconds()} so far`), PROGRESS_MS);
   const child = spawn(process.execPath, [join(root, script), ...args], {
     cwd: root,
-    stdio: ['ignore', 'pipe', 'pipe'],
+    stdio: ['ignore', 'pipe', 'pipe', process.stdout],
     env: { ...process.env, ...env },
   });
   /** @type {Buffer[]} */
   const output = [];
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => output.push(chunk));
+  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk) => output.push(chunk));
   const [status] = await once(child, 'close');
   clearInterval(progress);
 
@@ -72,7 +72,7 @@ const tallyOfVitest = ({ numPassedTests, testResults }) => ({
 /** @type {(title: string, args: string[], options?: Options) => Promise<Tally>} */
 export function unitTests(title, args, options = {}) {
   const { path, read } = reportOf(title, tallyOfVitest);
-  const reporters = ['--reporter=minimal', '--reporter=json'];
+  const reporters = ['minimal', 'json', './src/tooling/testing/early-failures.mjs'].map((one) => `--reporter=${one}`);
   const command = ['node_modules/vitest/vitest.mjs', 'run', ...reporters, `--outputFile.json=${path}`, ...args];
   return step(title, command, options, read);
 }
