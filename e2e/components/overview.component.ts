@@ -124,6 +124,27 @@ test('the voting app holds still after node3 is killed', async ({ swarm }) => {
   await expectStill(swarm, 60);
 });
 
+test('a selected task shows its connections, which break with their node and follow the time bar', async ({
+  swarm,
+  page,
+}) => {
+  await swarm.show({ start: 'voting-app', clients: 'visitors' });
+  const tasks = await swarm.desiredTasks();
+  const [worker, db] = ['worker', 'db'].map((name) => tasks.find(({ serviceName }) => serviceName.endsWith(name))!);
+  const labels = swarm.stage.getByRole('list', { name: 'Connections of the selection' }).getByRole('listitem');
+  await swarm.advance(3);
+  const { now } = await swarm.snapshot();
+  await swarm.clickOn(`task:${worker!.id}`);
+  await expect(labels).toHaveText(['1 connection', '1 connection']);
+  await expect(swarm.inspector).toContainText(/1 to \S*db\.1, /);
+  await swarm.fault('power-off', db!.machine!);
+  await swarm.advance(3);
+  await expect(labels.filter({ hasText: /^1 broken connection, resends in \d s$/ })).toBeVisible();
+  await expect(swarm.inspector).toContainText('other end gone');
+  await page.evaluate((seconds) => window.swarmscope.time.look(seconds), now / 1e6 - 1);
+  await expect(labels).toHaveText(['1 connection', '1 connection']);
+});
+
 const openSessions = (swarm, leader) => swarm.drawn('session', `[data-state="open"][data-to="${leader}"]`);
 
 test('a dead worker misses heartbeats, and the leader sends a new task to the node that ranks first', async ({

@@ -20,8 +20,9 @@ let current: SelectedSockets | null = null;
 let lastRequest = 0;
 
 /** Returns null where the sockets are unknown or would reveal an incident's fault. A followed request has its own clock. */
-function selectedContainer({ snapshot, selection, withheld }: ClusterState): Omit<SelectedSockets, 'sockets'> | null {
-  if (!selection || !snapshot || snapshot.followed || withheld || !hasCapability('traffic')) return null;
+function selectedContainer(state: ClusterState): Omit<SelectedSockets, 'sockets'> | null {
+  const { snapshot, selection, withheld, isRecorded } = state;
+  if (!selection || !snapshot || snapshot.followed || withheld || isRecorded || !hasCapability('traffic')) return null;
   const { kind, id } = splitRef(selection);
   const task = kind === 'task' ? taskWithId(snapshot, id) : undefined;
   const found = task ? locateTask(snapshot, task) : kind === 'container' ? containerWithId(snapshot, id) : undefined;

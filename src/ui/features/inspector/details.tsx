@@ -6,7 +6,7 @@ import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { seekTo } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
-import { useSelectedSockets } from '../../state/selected-sockets.ts';
+import { type SelectedSockets, useSelectedSockets } from '../../state/selected-sockets.ts';
 import { type DetailRow, detailRowsOf } from './detail-rows.ts';
 import { ImageNote } from './image-note.tsx';
 import { ObjectLink } from './object-link.tsx';
@@ -19,10 +19,10 @@ export function Details({
   children,
 }: PropsWithChildren<{ snapshot: Snapshot; inspected: Inspected }>) {
   const { main, more } = detailRowsOf(snapshot, inspected);
+  const sockets = useSelectedSockets();
   return (
     <>
-      <Rows rows={main} />
-      {(inspected.kind === 'task' || inspected.kind === 'container') && <SocketRows />}
+      <Rows rows={withSockets(main, sockets)} />
       <SourceButton snapshot={snapshot} inspected={inspected} />
       <ImageNote snapshot={snapshot} inspected={inspected} />
       {children}
@@ -45,9 +45,11 @@ export function Details({
 
 const styles = { mono: 'font-mono text-small', error: 'leading-5 text-danger', lines: 'flex-col' };
 
-function SocketRows() {
-  const selected = useSelectedSockets();
-  return selected && <Rows rows={socketRows(selected.sockets)} />;
+/** The sockets follow the row of the node, because a low window shows only the first few rows. */
+function withSockets(rows: readonly DetailRow[], selected: SelectedSockets | null): readonly DetailRow[] {
+  if (!selected) return rows;
+  const at = rows.findIndex(({ values }) => values[0]?.ref === `machine:${selected.host}`) + 1;
+  return rows.toSpliced(at || rows.length, 0, ...socketRows(selected.sockets));
 }
 
 function Rows({ rows }: { rows: readonly DetailRow[] }) {

@@ -1,5 +1,6 @@
 /** Lays out the lasting connections of the selected task: one line for each peer, with a label that counts them. */
 import { plural, t } from '@lingui/core/macro';
+import { duration } from '../../../../diagnosis/words/wording.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { OpenConnections } from '../../../../protocol/sockets.ts';
 import type { Box, Point } from '../../../state/geometry.ts';
@@ -9,6 +10,7 @@ import { findPlacedTile, pathFromTile, pointOnPortEdge, projectOnto } from '../.
 import type { WiredLayout } from '../../parts/wiring/wired-layout.ts';
 import { lengthOf, type Measure, type Polyline, pointAlong } from '../../shared/geometry.ts';
 import { clampedInto, placeLabels, shiftedCopies } from '../../shared/labels/place-labels.ts';
+import type { TextBox } from '../labels/label.ts';
 
 export interface HeldLine {
   /** The id of the container at the other end. */
@@ -16,9 +18,10 @@ export interface HeldLine {
   state: 'open' | 'resending' | 'broken';
   /** It begins at the selected task. */
   line: Polyline;
-  text: string;
-  /** Undefined if there is no room for the text. */
-  label: Box | undefined;
+  /** The label's wordings, longest first. */
+  texts: readonly string[];
+  /** Undefined if there is no room for any. */
+  label: TextBox | undefined;
 }
 
 const LABEL = { height: 20, padding: 16, gap: 4 };
@@ -37,11 +40,17 @@ export function heldLines(
     const [from, to] = [pathToLane(layout, host, container, network), pathToLane(layout, peer!.machine, id, network)];
     return from && to ? { peer: id, line: [...from, ...to.toReversed()], ...describe(groups, sockets.at) } : [];
   });
-  const requests = lines.map(({ line, text, state }) => ({
+  const requests = lines.map(({ line, texts, state }) => ({
     priority: Number(state !== 'open'),
-    places: labelPlaces(line, measure(text, SMALL_FONT_SIZE, 600) + LABEL.padding, bounds),
+    places: labelPlaces(line, texts, measure, bounds),
   }));
-  const labels = placeLabels(requests, occupied, bounds);
+  // A broken connection often ends in a node that is off, whose card other labels avoid as a whole.
+  const cards = new Set([...layout.cards.values()].map(({ box }) => box));
+  const labels = placeLabels(
+    requests,
+    occupied.filter((box) => !cards.has(box)),
+    bounds,
+  );
   return lines.map((line, index) => ({ ...line, label: labels[index] }));
 }
 
@@ -56,24 +65,29 @@ function pathToLane(layout: WiredLayout, host: string, container: string, networ
     : [projectOnto(layout, pointOnPortEdge(layout, card, 0.5), across)];
 }
 
-function describe(groups: readonly OpenConnections[], now: Micros): Pick<HeldLine, 'state' | 'text'> {
+function describe(groups: readonly OpenConnections[], now: Micros): Pick<HeldLine, 'state' | 'texts'> {
   const count = groups.reduce((sum, group) => sum + group.count, 0);
   const isBroken = groups.every(({ gone }) => gone);
   const connections = isBroken
     ? plural(count, { one: '# broken connection', other: '# broken connections' })
     : plural(count, { one: '# connection', other: '# connections' });
+  const brief = isBroken ? t`${count} broken` : `×${count}`;
   const resends = groups.flatMap(({ resendAt }) => resendAt ?? []);
-  if (resends.length === 0) return { state: isBroken ? 'broken' : 'open', text: connections };
+  if (resends.length === 0) return { state: isBroken ? 'broken' : 'open', texts: [connections, brief] };
   const seconds = Math.ceil((Math.min(...resends) - now) / 1e6);
-  return { state: isBroken ? 'broken' : 'resending', text: t`${connections}, resends in ${seconds} s` };
+  const texts = [t`${connections}, resends in ${seconds} s`, `${brief}, ${duration(seconds)}`];
+  return { state: isBroken ? 'broken' : 'resending', texts };
 }
 
-/** Yields boxes above the line, then on it, and then further away. */
-function* labelPlaces(line: Polyline, w: number, bounds: Box): Generator<Box> {
+/** Yields boxes above the line, then on it, and then further away, for one wording after the other. */
+function* labelPlaces(line: Polyline, texts: readonly string[], measure: Measure, bounds: Box): Generator<TextBox> {
   const h = LABEL.height;
   const spots = LABEL_SPOTS.map((share) => pointAlong(line, share * lengthOf(line)));
-  const boxAt = ({ x, y }: Point, lift: number): Box =>
-    clampedInto({ x: Math.round(x - w / 2), y: Math.round(y - lift), w, h }, bounds);
-  for (const lift of [h + LABEL.gap, h / 2]) for (const spot of spots) yield boxAt(spot, lift);
-  yield* shiftedCopies(boxAt(spots[0]!, h / 2), 80, 40);
+  for (const text of texts) {
+    const w = measure(text, SMALL_FONT_SIZE, 600) + LABEL.padding;
+    const boxAt = ({ x, y }: Point, lift: number): TextBox =>
+      clampedInto({ x: Math.round(x - w / 2), y: Math.round(y - lift), w, h, text }, bounds);
+    for (const lift of [h + LABEL.gap, h / 2]) for (const spot of spots) yield boxAt(spot, lift);
+    yield* shiftedCopies(boxAt(spots[0]!, h / 2), 80, 56);
+  }
 }

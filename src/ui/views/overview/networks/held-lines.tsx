@@ -29,10 +29,10 @@ export function HeldLines(props: { layout: Layout; labels: StaticLabels; measure
       </svg>
       <ul aria-label={t`Connections of the selection`} className="held-labels">
         {lines.map(
-          ({ peer, state, text, label }) =>
+          ({ peer, state, label }) =>
             label && (
               <li key={peer} data-held={state} style={boxStyle(label)}>
-                {text}
+                {label.text}
               </li>
             ),
         )}
