@@ -2,7 +2,7 @@
 import { curl, deployProgram, LISTEN, OWN_PROGRAM_START } from '../../../testing/fixtures/ui/own-program.ts';
 import { testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
-const twoReplicas = (...lines: string[]): string[] => deployProgram([...lines, LISTEN], { replicas: 2 });
+const twoReplicas = (...lines: string[]): string[] => deployProgram([...lines, LISTEN], { options: '--replicas 2' });
 const POST = curl('/', 1, '-d milk');
 const TEXT = "app.use(express.text({ type: '*/*' }));";
 
@@ -32,6 +32,24 @@ testSentences(
         curl('/a?token=secret', 2),
       ],
       says: /^shop\.\d answers GET \/a with HTTP 404, unlike shop\.\d\./,
+    },
+    {
+      name: 'a file that appears in a volume which both share',
+      moves: [
+        ...deployProgram(
+          [
+            "app.get('/save', (_, response) => response.send(require('fs').writeFileSync('/data/a', 'milk')));",
+            "app.use(express.static('/data'));",
+            LISTEN,
+          ],
+          { options: '--replicas 2 --mount src=files,dst=/data' },
+        ),
+        curl('/a'),
+        curl('/save', 2),
+        curl('/a'),
+      ],
+      says: /were spread over 2 containers/,
+      neverShows: { code: 'replicas-disagree' },
     },
     {
       name: 'a counter',

@@ -23,6 +23,7 @@ export interface Answer {
   readonly cookie: string | undefined;
   /** The task called another service meanwhile. */
   readonly hasCalled: boolean;
+  readonly hasVolume: boolean;
   /** The number of requests that the task had received by then, from anybody. */
   readonly received: number;
 }
@@ -47,8 +48,9 @@ export function disagreementIn(answers: readonly Answer[]): Verdict | null {
   const all = answers.filter(
     ({ server, version }) => server.workload.id === last.server.workload.id && version === last.version,
   );
-  // Another request may have changed what the answer should be, unless it only read.
-  const changedAt = all.findLastIndex((one) => !isSameRequest(one, last) && (!isRead(one) || one.cookie !== undefined));
+  // Another request may have changed what the answer should be. Even a GET may write to a volume that the tasks share.
+  const mayChange = (one: Answer): boolean => !isRead(one) || one.cookie !== undefined || one.hasVolume;
+  const changedAt = all.findLastIndex((one) => !isSameRequest(one, last) && mayChange(one));
   const repeats = all.slice(changedAt + 1).filter((one) => isSameRequest(one, last));
   return refusal(repeats, all) ?? ownCount(repeats) ?? ownContent(repeats, all);
 }

@@ -150,6 +150,7 @@ export class ProgramWatch {
       body: withoutOwnNames(response.body.slice(0, LONGEST_TEXT), container),
       cookie: headerOf(response.headers, 'set-cookie')?.split(';')[0],
       hasCalled: activity.calledAt >= flow.askedAt,
+      hasVolume: container.config.mounts.some(({ type, readOnly }) => type !== 'tmpfs' && !readOnly),
       received: activity.received,
     };
     state.answers = [...state.answers.filter(({ at }) => kernel.now - at < COMPARED_FOR), answer].slice(-MOST_ANSWERS);

@@ -29,7 +29,7 @@ test("a task's details follow its sockets, and looking changes nothing", async (
   expect(before).toEqual({
     'Listens on': 'Port 3000, every address',
     Connections: '1 to db.1, idle for 5 s',
-    Attempts: expect.stringMatching(/^localhost:6379 failed \d+ times, last \d s ago \(connection refused\)$/),
+    Attempts: expect.stringMatching(/^localhost:6379 failed \d+ times, last \d s ago \(Connection refused\)$/),
   });
   expect(detailsOf(player.world, 'db').Connections).toBe('1 from shop.1, idle for 5 s');
   const checkpoint = player.world.checkpoint();
