@@ -79,15 +79,16 @@ function describe(groups: readonly OpenConnections[], now: Micros): Pick<HeldLin
   return { state: isBroken ? 'broken' : 'resending', texts };
 }
 
-/** Yields boxes above the line, then on it, and then further away, for one wording after the other. */
+/** Yields boxes above the line, on it and near it, and at last boxes for the short wording. */
 function* labelPlaces(line: Polyline, texts: readonly string[], measure: Measure, bounds: Box): Generator<TextBox> {
   const h = LABEL.height;
   const spots = LABEL_SPOTS.map((share) => pointAlong(line, share * lengthOf(line)));
-  for (const text of texts) {
+  const boxAt = (text: string, { x, y }: Point, lift: number): TextBox => {
     const w = measure(text, SMALL_FONT_SIZE, 600) + LABEL.padding;
-    const boxAt = ({ x, y }: Point, lift: number): TextBox =>
-      clampedInto({ x: Math.round(x - w / 2), y: Math.round(y - lift), w, h, text }, bounds);
-    for (const lift of [h + LABEL.gap, h / 2]) for (const spot of spots) yield boxAt(spot, lift);
-    yield* shiftedCopies(boxAt(spots[0]!, h / 2), 80, 56);
-  }
+    return clampedInto({ x: Math.round(x - w / 2), y: Math.round(y - lift), w, h, text }, bounds);
+  };
+  const [longest, shortest] = [texts[0]!, texts.at(-1)!];
+  for (const lift of [h + LABEL.gap, h / 2]) for (const spot of spots) yield boxAt(longest, spot, lift);
+  for (const spot of spots) yield* shiftedCopies(boxAt(longest, spot, h / 2), 40, 40);
+  for (const spot of spots) yield* shiftedCopies(boxAt(shortest, spot, h / 2), 60, 24);
 }
