@@ -58,7 +58,7 @@ test('`read -s` shows no keys, and the next reader does again', async () => {
   person.session.onEnd = (...end) => ends.push(end);
   await person.type('read -sp "Word: " a; read b; echo ${#a}\r', 'x', ctrl('u'), 'otterr\x7f', '\r', 'shown\r');
   expect(person.lines.slice(1, 3)).toEqual(['Word: shown', '5']);
-  expect(ends).toEqual([[0, 'otter\nshown\n', [0]]]);
+  expect(ends).toEqual([[0, 'otter\nshown\n', [0], 'text']]);
   await person.type('read -s a\r', 'ot', ctrl('c'), 'read b\r', 'again\r');
   expect(person.lines).toContain('again');
 });

@@ -1,6 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { seconds } from '../kernel/time.ts';
-import { isStalled, nextAttempt, restoreLink, type Stalls, stall } from './tcp-stalls.ts';
+import { isStalled, restoreLink, type Stalls, stall } from './tcp-stalls.ts';
+
+/** Returns the time at which a connection goes on after a repair. */
+function nextAttempt(stalled, repairedAt) {
+  const stalls: Stalls = { a: { b: { ...stalled, resumes: null } } };
+  restoreLink(stalls, 'a', 'b', repairedAt);
+  return stalls.a.b.resumes;
+}
 
 describe('a connection over a link that was broken', () => {
   // Measured between two hosts that send every second, and on new leaders that had asked the partitioned old leader for
