@@ -34,6 +34,10 @@ test.each([
     'TypeError: fetch failed\n    at f (/a.js:1:1) {\n  [cause]: Error: getaddrinfo ENOTFOUND api\n      at g (node:dns:1:1) {\n    errno: -3008\n  }\n}',
     'Error: getaddrinfo ENOTFOUND api',
   ],
+  [
+    "error: terminating connection\n    at f (/a.js:1:1) {\n  client: Client {\n    _events: [Object: null prototype] { error: [Function] },\n    _connectionError: false,\n    'on error': 1,\n    Symbol(kError): null\n  }\n}",
+    'error: terminating connection',
+  ],
   ['one\ntwo\n', 'two'],
   ['', ''],
 ])('the line that names the error, case %#', (log, line) => {

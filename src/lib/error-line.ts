@@ -7,7 +7,7 @@ const ERROR_WORDS =
 const SIDE_LINES = [
   // The frames of a stack, and the fields of a printed object.
   /^\s+at /,
-  /^\s+[a-z]\w*: (['"`\d[{-]|undefined|null|true|false)/,
+  /^\s+([a-z_$][\w$]*|'[^']*'|\[?Symbol\(.*?\)\]?): (['"`\d[{<-]|undefined|null|true|false|[\w()]+ [[{])/,
   /^\s*[\]}^]*,?$/,
   /^Node\.js v\d|^\(Use `node /,
   /^npm (error|ERR!)( (code|command|errno|location|path|signal|workspace|A complete log|Lifecycle script|To see a list) .*| {2}.*)?$/,
