@@ -301,8 +301,8 @@ export interface TaskEnd {
 export type ProgramCause =
   /** A lasting connection has ended, and no other has replaced it. */
   | { is: 'lost'; peer: ContainerAt; how: LostConnection['how']; end?: TaskEnd; drop?: DropDetail }
-  /** It waits on a connection whose other end is gone. */
-  | { is: 'broken'; peer: ContainerAt; end?: TaskEnd }
+  /** It waits on a connection whose other end is gone. `taskAddress`: it has dialled that task's own address. */
+  | { is: 'broken'; peer: ContainerAt; end?: TaskEnd; taskAddress?: string }
   /** It waits for an answer, for a packet to be resent, or for a connection to be accepted. */
   | { is: 'awaits'; peer: ContainerAt | null; address: string; for: 'answer' | 'resend' | 'connection' }
   | {

@@ -32,6 +32,20 @@ testSentences(
       says: /^Requests to shop\.1 wait at line 4 of app\.js\. It waits on an old connection to db\.1, which broke when node2 lost power\./,
     },
     {
+      name: "a call times out on a connection to a task's old address",
+      moves: [
+        ...withRedis(
+          "let db; require('dns').lookup('tasks.db', (_, host) => (db = new (require('ioredis'))({ host, commandTimeout: 1000 })));",
+          COUNT,
+          LISTEN,
+        ),
+        '!power-off node2',
+        'wait 60',
+        curl(),
+      ],
+      says: /^shop\.1 fails with HTTP 500 at line 3 of app\.js\. It still calls 10\.0\.\d+\.\d+, the address that db\.1 lost when node2 lost power\./,
+    },
+    {
       name: 'a client never reconnects after an update',
       moves: [...withPostgres(CLIENT, IGNORE_ERRORS, QUERY), docker('service update -d --force db'), 'wait 30', curl()],
       says: /^shop\.1 fails with HTTP 500 at line 4 of app\.js\..* broke when db was updated, and it has opened no new connection\./,

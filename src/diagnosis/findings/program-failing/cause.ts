@@ -6,6 +6,7 @@ import type { EventId } from '../../../protocol/events.ts';
 import type { ContainerAt, ProgramCause } from '../../../protocol/finding.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { FailedCalls, LostConnection, ProgramFailure, SocketEnd } from '../../../protocol/sockets.ts';
+import { ownersOf } from '../../facts/address-owners.ts';
 import { SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { loopbackMismatchOf, nameMismatchOf } from '../name-mismatch.ts';
@@ -47,7 +48,7 @@ export function causeOf(failure: ProgramFailure, log: string, situation: Situati
     case 'not-listening':
       return failing ?? awaited(failure, 0, situation);
     case 'error':
-      return failing ?? loss ?? unused(failure, from, true) ?? thrown;
+      return failing ?? loss ?? broken(failure, situation) ?? unused(failure, from, true) ?? thrown;
     case 'hangs':
       // Nothing will continue a request whose code has ended, whatever the connections do.
       if (hasEnded(failure) && !thrown) return awaited(failure, from, situation) ?? { cause: { is: 'no-call' } };
@@ -92,16 +93,30 @@ function failingCalls(calls: FailedCalls, { server, sockets }: ProgramFailure, s
   return traced({ ...cause, ...(mismatch?.meant && { mismatch }) }, end);
 }
 
-/** Finds a call that is under way for a request, or has been since `from`. A subscriber's lasting wait is neither. */
-function awaited({ sockets }: ProgramFailure, from: number, situation: Situation): TracedCause | null {
-  const waiting = sockets.connections.filter(
-    ({ way, state, usedAt, forRequests, gone, resendAt }) =>
-      way === 'out' && state !== 'idle' && (usedAt >= from || forRequests > 0 || gone || resendAt),
+/** Finds a call on a connection whose other end is gone. */
+function broken({ sockets }: ProgramFailure, situation: Situation): TracedCause | null {
+  const call = sockets.connections.find(
+    ({ way, state, peer, gone }) => way === 'out' && state !== 'idle' && peer && gone,
   );
-  const call = waiting.find(({ gone }) => gone) ?? waiting.find(({ resendAt }) => resendAt) ?? waiting[0];
-  if (!call) return null;
-  const { peer, gone, state, resendAt, target } = call;
-  if (peer && gone) return traced({ is: 'broken', peer: containerAt(peer) }, endOfPeer(peer, gone, situation));
+  if (!call?.peer) return null;
+  const { peer, gone, target } = call;
+  const owners = ownersOf(situation.snapshot, target.host, null);
+  const isToTask = (owners?.now ?? owners?.before)?.is === 'task';
+  const cause = { is: 'broken', peer: containerAt(peer), ...(isToTask && { taskAddress: target.host }) } as const;
+  return traced(cause, endOfPeer(peer, gone, situation));
+}
+
+/** Finds a call that is under way for a request, or has been since `from`. A subscriber's lasting wait is neither. */
+function awaited(failure: ProgramFailure, from: number, situation: Situation): TracedCause | null {
+  const { sockets } = failure;
+  const waiting = sockets.connections.filter(
+    ({ way, state, usedAt, forRequests, resendAt }) =>
+      way === 'out' && state !== 'idle' && (usedAt >= from || forRequests > 0 || resendAt),
+  );
+  const call = waiting.find(({ resendAt }) => resendAt) ?? waiting[0];
+  const dead = broken(failure, situation);
+  if (dead || !call) return dead;
+  const { peer, state, resendAt, target } = call;
   const awaits = state === 'connecting' ? 'connection' : resendAt ? 'resend' : 'answer';
   // A call that began just now is no reason for a long wait, but one of a program's many attempts.
   if (awaits === 'connection' && sockets.failedCalls.length > 0) return null;

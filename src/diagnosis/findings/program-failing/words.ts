@@ -65,6 +65,12 @@ function explain({ cause, symptom, place }: Figures): Explanation {
       return explainLoss(cause, symptom.is === 'exit');
     case 'broken': {
       const [peer, when] = [containerTitle(cause.peer), cause.end ? whenEnded(cause.end) : whenLost('closed')];
+      const { taskAddress: address } = cause;
+      if (address && cause.end)
+        return {
+          cause: t`It still calls ${address}, the address that ${peer} lost ${when}.`,
+          remedy: t`Give the client the service's name, whose address outlasts its tasks.`,
+        };
       return {
         cause: t`It waits on an old connection to ${peer}, which broke ${when}.`,
         details: t`No packet has told it so.`,
