@@ -140,13 +140,13 @@ export const rules: readonly Rule[] = [
     kinds: ['container.', 'image.'],
     rule: t`A container is a process on one host. The managers learn its state only if it belongs to a task.`,
     ...moby('daemon/start.go'),
-    simplified: t`Containers run small stand-in programs, whose use of CPU and memory is not real.`,
+    simplified: t`Apart from your own Node.js code, containers run small models of their programs. Their use of CPU and memory is not real.`,
   },
   {
     kinds: ['task.', 'agent.'],
     rule: t`A task's state only moves forward. The agent reports each state to the dispatcher.`,
     ...swarmkit('design/task_model.md'),
-    simplified: t`Containers run small stand-in programs, whose use of CPU and memory is not real.`,
+    simplified: t`Apart from your own Node.js code, containers run small models of their programs. Their use of CPU and memory is not real.`,
   },
   {
     kinds: ['dns.'],

@@ -18,7 +18,7 @@ import { shownVerdict, useChecklist, useEditedFile } from '../../state/checklist
 import { nameIn, openWorkspace, useWorkspace } from '../../state/workspace.ts';
 import { ScrollCue } from '../../views/shared/scroll-cue.tsx';
 import { useMarkOfCause } from './cause-mark.ts';
-import { isReadyForHosts } from './checklist-words.ts';
+import { isReadyForHosts, promiseName } from './checklist-words.ts';
 import { withCloseContext } from './close-context.ts';
 import { Diff } from './remedies.tsx';
 
@@ -58,8 +58,10 @@ function BrokenPromise({ promise, breach }: { promise: PromiseId; breach: Breach
   }, [isRunning, promise, isAsked]);
   const remedy = remedies.find(({ label }) => label === opened);
   const hasNone = whyNone !== undefined && remedies.length === 0;
+  const name = promiseName(promise);
   return (
     <>
+      <p hidden={remedy !== undefined} className="-mb-1.5 text-t2">{t`Found by the test of “${name}”, on a copy:`}</p>
       <div hidden={remedy !== undefined} className="flex items-start justify-between gap-2">
         <h3 className="py-0.5 text-body leading-5 font-bold">
           <WithCode text={cause} />

@@ -47,7 +47,7 @@ function requestNotes({ tasks, now }: FileInside, isPlaying: boolean): LineNote[
       kind === 'waits'
         ? plural(count, { one: '# waits here', other: '# wait here' })
         : kind === 'threw'
-          ? plural(count, { one: '# threw here, unanswered', other: '# threw here, unanswered' })
+          ? plural(count, { one: '# failed here, unanswered', other: '# failed here, unanswered' })
           : plural(count, { one: '# came here, unanswered', other: '# came here, unanswered' });
     return { line, text, title: byTask.join(', '), tone: group.some(({ isHeldUp }) => isHeldUp) ? 'fault' : 'plain' };
   });
