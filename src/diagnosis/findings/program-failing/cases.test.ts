@@ -46,6 +46,20 @@ testSentences(
       says: /^shop\.1 fails with HTTP 500 at line 3 of app\.js\. It still calls 10\.0\.\d+\.\d+, the address that db\.1 lost when node2 lost power\./,
     },
     {
+      name: 'an error branch leaves a request open while the database restarts',
+      moves: [
+        ...withPostgres(
+          POOL,
+          IGNORE_ERRORS,
+          "app.get('/', (_, response) => db.query('SELECT 1', (error) => error || response.end()));",
+        ),
+        'node2: docker kill $(docker ps -qf name=db)',
+        'wait 1',
+        'node1: curl -s -m 9 node1:8080; true',
+      ],
+      says: /^shop\.1 sends no response after line 4 of app\.js\. It got the error “.*ENOTFOUND db”, and did not answer/,
+    },
+    {
       name: 'a client never reconnects after an update',
       moves: [...withPostgres(CLIENT, IGNORE_ERRORS, QUERY), docker('service update -d --force db'), 'wait 30', curl()],
       says: /^shop\.1 fails with HTTP 500 at line 4 of app\.js\..* broke when db was updated, and it has opened no new connection\./,

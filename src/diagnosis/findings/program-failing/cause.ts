@@ -51,13 +51,12 @@ export function causeOf(failure: ProgramFailure, log: string, situation: Situati
       return failing ?? loss ?? broken(failure, situation) ?? unused(failure, from, true) ?? thrown;
     case 'hangs':
       // Nothing will continue a request whose code has ended, whatever the connections do.
-      if (hasEnded(failure) && !thrown) return awaited(failure, from, situation) ?? { cause: { is: 'no-call' } };
+      if (hasEnded(failure)) return thrown ?? awaited(failure, from, situation) ?? { cause: { is: 'no-call' } };
       return (
         awaited(failure, from, situation) ??
         failing ??
         unused(failure, from, true) ??
         loss ??
-        thrown ??
         unused(failure, from, false) ?? { cause: { is: 'no-call' } }
       );
   }

@@ -89,7 +89,8 @@ function requestReport(failure: ProgramFailure, situation: Situation, found: Fin
   const request = isTyped ? found.ofCluster('request-failed') : undefined;
   const isSameRequest = request !== undefined && request.since.at >= at;
   // The request's own finding has followed the failed call further.
-  if (isSameRequest && request.figures.call && !('end' in cause)) return null;
+  const isAbandoned = symptom.is === 'hangs' && cause.is === 'threw';
+  if (isSameRequest && request.figures.call && !('end' in cause) && !isAbandoned) return null;
   const explains = [...(isSameRequest ? [request] : []), ...lastingEffects(failure, found)].map(({ id }) => id);
   if (!isTyped && explains.length === 0) return null;
   const shown: FindingFigures['program-failing']['symptom'] =

@@ -85,15 +85,19 @@ function explain({ cause, symptom, place }: Figures): Explanation {
       return explainUnused(cause, place?.is === 'waits');
     case 'threw': {
       const error = quoted(cause.error);
-      return { cause: t`The error is ${error}.` };
+      return symptom.is === 'hangs'
+        ? { cause: t`It got the error ${error}, and did not answer.`, remedy: answerEveryPath() }
+        : { cause: t`The error is ${error}.` };
     }
     case 'no-call':
       return {
         cause: t`It waits for no other service, so the cause is in its own code.`,
-        remedy: t`Check that every path through the handler sends a response.`,
+        remedy: answerEveryPath(),
       };
   }
 }
+
+const answerEveryPath = (): string => t`Check that every path through the handler sends a response.`;
 
 function explainLoss({ end, how, drop, ...cause }: Cause<'lost'>, hasExited: boolean): Explanation {
   const peer = containerTitle(cause.peer);
