@@ -16,6 +16,8 @@ export const drainLeavesContainers: Rule<'drain-leaves-containers'> = ({ now, ma
     if (left.length === 0) return [];
     const firstStart = Math.min(...left.map(({ startedAt }) => startedAt));
     return {
+      // Once the oldest container has ended, the others are dated by their own start.
+      key: String(Math.max(firstStart, drained.at)),
       severity: 'note',
       subject,
       since: firstStart <= drained.at ? drained : firstStart,

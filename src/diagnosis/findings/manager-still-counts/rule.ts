@@ -26,5 +26,8 @@ export const managerStillCounts: Rule<'manager-still-counts'> = (situation) => {
   const [first] = lost;
   if (!first || !added) return [];
   const figures = { lost: lost.map(({ name }) => name), added: added.name, quorum };
-  return [{ severity: 'note', subject: nodeSubject(first.id, first.name), since, figures }];
+  // Each addition is news of its own.
+  return [
+    { key: String(added.admitted.id), severity: 'note', subject: nodeSubject(first.id, first.name), since, figures },
+  ];
 };
