@@ -712,18 +712,20 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
       : truth.service(subject.id)?.spec.task.container.args;
     return { 'it is among the arguments': args?.some((word) => word.split('=')[0] === option) === true };
   },
-  'port-not-published': ({ since, figures: { port } }, { truth, trace }) => ({
-    'that port was dialled, and the routing mesh does not publish it for that protocol': trace.has(
+  'port-not-published': ({ subject, since, figures: { port, outside } }, { truth, trace }) => ({
+    'that host is in no swarm': !outside || truth.machine(subject.name)?.swarm.state.localState === 'inactive',
+    'that port was dialled, and the routing mesh does not publish it there for that protocol': trace.has(
       since - 60 * SECOND,
       'input.connection',
       ({ data }) =>
         data.target.endsWith(`:${port}`) &&
-        !truth.services.some(({ endpoint }) =>
-          endpoint?.ports.some(
-            ({ publishedPort, publishMode, protocol }) =>
-              publishedPort === port && publishMode === 'ingress' && protocol === data.protocol,
-          ),
-        ),
+        (outside !== undefined ||
+          !truth.services.some(({ endpoint }) =>
+            endpoint?.ports.some(
+              ({ publishedPort, publishMode, protocol }) =>
+                publishedPort === port && publishMode === 'ingress' && protocol === data.protocol,
+            ),
+          )),
     ),
   }),
   'image-not-shared': ({ subject, figures: { holder, lacking } }, { trace }) => {
