@@ -73,6 +73,8 @@ export interface Baseline extends TestSettings {
   attempts: readonly Attempt[];
   /** The writes among them that only the program's memory keeps. */
   keptInMemory?: readonly Request[];
+  /** The names of a program whose start deletes data, and of that database. Only the checklist looks. */
+  wiped?: { program: string; store: string } | undefined;
 }
 
 /** A port that does not answer at first is tried again after this time. */

@@ -156,3 +156,16 @@ app.post('/add', (body) => [201, String(names.push(body))]);`;
   const { verdicts } = await stack.check();
   expect(verdicts[2]).toMatchObject({ state: 'open', note: expect.stringMatching(/`POST \/add`.*memory/) });
 });
+
+test("the data's promise stays open if a new task of the program empties the database", async () => {
+  const routes = `const db = require('net').connect(6379, 'db', () => db.write('FLUSHALL\\r\\n')).on('error', () => process.exit(1)).resume();
+app.get('/', () => [200, '']);
+app.post('/add', () => [201, String(db.write('SET a b\\r\\n'))]);`;
+  const volume = 'volumes:\n  up: { driver_opts: { type: nfs, o: addr=192.168.99.50, device: ":/srv/up" } }\n';
+  const db =
+    '  db:\n    image: redis\n    command: redis-server --appendonly yes --appendfsync always\n    volumes: ["up:/data"]\n';
+  const stack = await deployed(routes, db + volume);
+  await stack.run('curl -sf -d 1 localhost:8080/add && sleep 1');
+  const { verdicts } = await stack.check();
+  expect(verdicts[2]).toMatchObject({ state: 'open', note: expect.stringMatching(/new task of web.*db holds less/) });
+});

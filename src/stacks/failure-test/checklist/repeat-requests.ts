@@ -12,6 +12,7 @@ import type { OwnRequest } from '../own-requests.ts';
 import type { Route } from '../routes.ts';
 import type { TestOrder } from '../test-order.ts';
 import { writesKeptInMemory } from './memory-writes.ts';
+import { wipedStore } from './wiped-stores.ts';
 
 /** A cluster that is still disturbed after this time says nothing about the program. */
 const SETTLING = 60 * SECOND;
@@ -44,7 +45,7 @@ export async function withOwnRequests(baseline: Baseline, order: TestOrder): Pro
   }
   const looseFiles = new Map([...baseline.looseFiles, ...(present ? filesInContainers(present) : [])]);
   const used = { ...baseline, attempts, looseFiles };
-  return { ...used, keptInMemory: await writesKeptInMemory(used) };
+  return { ...used, keptInMemory: await writesKeptInMemory(used), wiped: await wipedStore(used) };
 }
 
 const targetOf = ({ host, path, tls }: OwnRequest, entry: Route): Route => ({

@@ -66,11 +66,8 @@ export function verdictsOf(plans: readonly Plan[], ran: readonly Experiment[], b
     }
     if (isOpen) return { id, state: 'waiting', note: '', standIns };
     if (all[0]) return { id, state: 'open', note: all[0].failure.excuse!, standIns };
-    const unstored = id === 'data' && shortList((baseline.keptInMemory ?? []).map(callText));
-    if (unstored) {
-      const note = t`The data of ${unstored} reaches no database or file. It stays in one task's memory, and ends with it.`;
-      return { id, state: 'open', note, standIns };
-    }
+    const loss = id === 'data' && lossByProgram(baseline);
+    if (loss) return { id, state: 'open', note: loss, standIns };
     const empty = id === 'data' ? emptyStores(baseline) : [];
     if (empty.length > 0) {
       const names = namesOf(empty);
@@ -85,6 +82,16 @@ export function verdictsOf(plans: readonly Plan[], ran: readonly Experiment[], b
     const state = standIns.length > 0 ? 'assumed' : 'kept';
     return { id, state, note: scopeOf(id, ran, baseline), standIns, ...(isReadOnly && { isReadOnly }) };
   });
+}
+
+/** Describes a loss of data that lies in the user's code, and for which no setting is a remedy. */
+function lossByProgram({ keptInMemory = [], wiped }: Baseline): string | undefined {
+  const unstored = shortList(keptInMemory.map(callText));
+  if (unstored)
+    return t`The data of ${unstored} reaches no database or file. It stays in one task's memory, and ends with it.`;
+  if (!wiped) return undefined;
+  const { program, store } = wiped;
+  return t`After a new task of ${program} has started, ${store} holds less than before. Does the program delete data at its start?`;
 }
 
 const writesOf = ({ attempts }: Baseline): Attempt[] => attempts.filter((one) => !isRead(one) && isAccepted(one));
