@@ -315,6 +315,8 @@ export type ProgramCause =
     }
   /** It has used none of its open connections. `isLeak`: it went on opening more while others were idle. */
   | { is: 'unused'; host: string; count: number; isLeak: boolean }
+  /** Swarm has told it to stop, and it has exited with so many requests unanswered. */
+  | { is: 'quit'; count: number; end: TaskEnd }
   /** No connection is involved. `threw`: its code has met this error. */
   | { is: 'no-call' }
   | { is: 'threw'; error: string };

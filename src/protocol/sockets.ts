@@ -95,9 +95,11 @@ interface Report {
 export type ProgramSymptom =
   | { readonly is: 'hangs'; readonly askedAt: Micros }
   | { readonly is: 'error'; readonly askedAt: Micros; readonly status: number; readonly log: string }
-  | { readonly is: 'not-listening' | 'exit' };
+  | { readonly is: 'not-listening' }
+  /** `dropped` counts the requests that it has left unanswered. */
+  | { readonly is: 'exit'; readonly exitCode: number; readonly dropped: number };
 
-/** The user's own program has failed a request, or has exited with an error. */
+/** The user's own program has failed a request, or has exited with an error or with open requests. */
 export interface ProgramFailure extends Report {
   readonly symptom: ProgramSymptom;
   /** Where its code was with the request. */

@@ -60,6 +60,34 @@ testSentences(
       says: /^shop\.1 sends no response after line 4 of app\.js\. It got the error “.*ENOTFOUND db”, and did not answer/,
     },
     {
+      name: 'a handler of SIGTERM exits while requests are open',
+      moves: [
+        ...deployProgram([
+          "app.get('/', (_, response) => setTimeout(() => response.end(), 5000));",
+          "process.on('SIGTERM', () => process.exit(0));",
+          LISTEN,
+        ]),
+        docker('service update -d --force shop'),
+        'node1: curl -s node1:8080; true',
+        'wait 5',
+      ],
+      says: /^shop\.1 exited with 1 request unanswered\. It was told to stop when shop was updated, and did not wait/,
+    },
+    {
+      name: 'the advised handler of SIGTERM loses nothing',
+      moves: [
+        ...deployProgram([
+          "app.get('/', (_, response) => setTimeout(() => response.end(), 5000));",
+          "const server = app.listen(3000); process.on('SIGTERM', () => server.close(() => process.exit(0)));",
+        ]),
+        docker('service update -d --force shop'),
+        'node1: curl -sf node1:8080',
+        'wait 5',
+      ],
+      says: /^All tasks of shop are replaced/,
+      never: /unanswered/,
+    },
+    {
       name: 'a client never reconnects after an update',
       moves: [...withPostgres(CLIENT, IGNORE_ERRORS, QUERY), docker('service update -d --force db'), 'wait 30', curl()],
       says: /^shop\.1 fails with HTTP 500 at line 4 of app\.js\..* broke when db was updated, and it has opened no new connection\./,

@@ -15,12 +15,16 @@ import {
   serviceSubject,
 } from '../rule.ts';
 import { causeOf, containerAt } from './cause.ts';
+import { endOfPeer } from './task-end.ts';
 
 type Report = Omit<RuleReport<'program-failing'>, 'subject' | 'severity'>;
 
 /** A crash is listed for this long, and for the first part of that time it interrupts a story. */
 const CRASH_LISTED_FOR = 180 * SECOND;
 const CRASH_IS_NEWS_FOR = 15 * SECOND;
+
+/** A program's own exit, and that by SIGTERM. One that was killed after its grace period has not chosen to exit. */
+const QUIT_CODES = [0, 143];
 
 export const programFailing: Rule<'program-failing'> = (situation, found) => {
   const failures = situation.snapshot.network?.programs?.failures ?? [];
@@ -34,12 +38,39 @@ export const programFailing: Rule<'program-failing'> = (situation, found) => {
     const exit = current.find(({ symptom }) => symptom.is === 'exit');
     const requests = current.filter((one) => one !== exit).sort((a, b) => Number(b.isTyped) - Number(a.isTyped));
     const reports = [
-      exit && crashReport(exit, situation, found),
+      exit && (quitReport(exit, situation) ?? crashReport(exit, situation, found)),
       requests.map((one) => requestReport(one, situation, found)).find(Boolean),
     ];
     return reports.flatMap((report) => (report ? { ...report, subject, severity: 'note' as const } : []));
   });
 };
+
+function quitReport({ server, symptom, at, event }: ProgramFailure, situation: Situation): Report | null {
+  const age = situation.now - at;
+  if (
+    symptom.is !== 'exit' ||
+    !QUIT_CODES.includes(symptom.exitCode) ||
+    symptom.dropped === 0 ||
+    age > CRASH_LISTED_FOR
+  )
+    return null;
+  const end = endOfPeer(server, { at, by: 'close' }, situation);
+  if (!end || !['update', 'scale', 'drain'].includes(end.is)) return null;
+  const { exitCode } = symptom;
+  const isRecent = age < CRASH_IS_NEWS_FOR;
+  return {
+    key: 'exit',
+    since: { id: event, at },
+    event: end.event,
+    figures: {
+      task: containerAt(server),
+      symptom: { is: 'exit', exitCode, log: '', isUncaught: false, isRepeating: false, isRecent },
+      cause: { is: 'quit', count: symptom.dropped, end: { is: end.is, name: end.name } },
+      isTyped: false,
+      explains: [],
+    },
+  };
+}
 
 function crashReport(exit: ProgramFailure, situation: Situation, found: FindingSet): Report | null {
   const { server, at } = exit;

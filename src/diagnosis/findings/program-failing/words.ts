@@ -43,6 +43,13 @@ function symptomOf({ symptom, ...figures }: Figures): string {
     }
     case 'exit': {
       const { exitCode } = symptom;
+      if (figures.cause.is === 'quit') {
+        const { count } = figures.cause;
+        return plural(count, {
+          one: `${task} exited with # request unanswered.`,
+          other: `${task} exited with # requests unanswered.`,
+        });
+      }
       if (symptom.isRepeating) return t`${task} keeps exiting with code ${exitCode}.`;
       return symptom.isUncaught
         ? t`${task} crashed with an unhandled error.`
@@ -88,6 +95,13 @@ function explain({ cause, symptom, place }: Figures): Explanation {
       return symptom.is === 'hangs'
         ? { cause: t`It got the error ${error}, and did not answer.`, remedy: answerEveryPath() }
         : { cause: t`The error is ${error}.` };
+    }
+    case 'quit': {
+      const when = whenEnded(cause.end);
+      return {
+        cause: t`It was told to stop ${when}, and did not wait for its open requests.`,
+        remedy: t`On \`SIGTERM\`, call \`server.close()\`, and exit only in its callback.`,
+      };
     }
     case 'no-call':
       return {

@@ -441,7 +441,9 @@ export class Fabric {
   /** Closes the connection from the server's side. */
   hangUp(id: number): void {
     const flow = this.state.flows.get(id);
-    if (flow?.server) this.resetConnection(flow);
+    if (!flow?.server) return;
+    this.programs.hungUp(flow);
+    this.resetConnection(flow);
   }
 
   /** Handles a container's exit: resets the connections it served and closes those it opened. */

@@ -16,9 +16,17 @@ import type { FabricState, Flow } from './flow-state.ts';
 import { readSockets } from './read-sockets.ts';
 import { socketEndOf } from './socket-ends.ts';
 
+interface Activity {
+  readonly machine: string;
+  received: number;
+  calledAt: Micros;
+  /** The latest requests on which it has hung up at once. */
+  dropped?: { readonly at: Micros; readonly count: number };
+}
+
 export interface ProgramWatchState {
   /** By the id of each container with the user's code that has had a request. */
-  readonly activity: Map<string, { readonly machine: string; received: number; calledAt: Micros }>;
+  readonly activity: Map<string, Activity>;
   /** The latest answers to the user's requests. */
   answers: readonly Answer[];
   /** It is replaced when it changes. */
@@ -32,6 +40,7 @@ const LOG_LINES = 5;
 const SECOND: Micros = 1_000_000;
 /** Of the background clients' failures, one a second is examined, and one task stands for its service this long. */
 const SAME_TASK_FOR = 5 * SECOND;
+const EXIT_TAKES = SECOND / 10;
 const COMPARED_FOR = 300 * SECOND;
 
 const runsOwnCode = (container: Container | undefined): container is Container => container?.execution?.kind === 'code';
@@ -92,11 +101,23 @@ export class ProgramWatch {
     if (!container.processes[0]?.isFinishing) this.report(machine, container, flow, () => ({ is: 'not-listening' }));
   }
 
+  /** The server has closed a flow's connection, as a program does with all of them just before it exits. */
+  hungUp(flow: Flow): void {
+    const activity = flow.state === 'serving' && flow.title !== '' && this.state.activity.get(flow.server!.container);
+    if (!activity) return;
+    const { now } = this.kernel;
+    activity.dropped = { at: now, count: 1 + (activity.dropped?.at === now ? activity.dropped.count : 0) };
+  }
+
   /** Must be called before the container's flows are closed. */
   exited(machine: string, id: string): void {
     const container = this.hosts.container(machine, id);
-    if (runsOwnCode(container) && container.exitCode !== 0 && this.fabric.sockets.has(id))
-      this.report(machine, container, null, () => ({ is: 'exit' }));
+    if (!runsOwnCode(container)) return;
+    const hasFailed = container.exitCode !== 0 && this.fabric.sockets.has(id);
+    const latest = this.state.activity.get(id)?.dropped;
+    const dropped = latest && this.kernel.now - latest.at < EXIT_TAKES ? latest.count : 0;
+    if (hasFailed || dropped > 0)
+      this.report(machine, container, null, () => ({ is: 'exit', exitCode: container.exitCode, dropped }));
   }
 
   /** Returns the container that has the flow's HTTP request, if it runs the user's code. Health checks are left out. */
