@@ -5,6 +5,7 @@
  */
 import { cached } from '../../../lib/cached.ts';
 import { endOfLog, mostRelevantLine } from '../../../lib/error-line.ts';
+import { headerOf } from '../../../lib/header-of.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { ProgramFailure, ProgramReports, ProgramSymptom } from '../../../protocol/sockets.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -44,9 +45,6 @@ const EXIT_TAKES = SECOND / 10;
 const COMPARED_FOR = 300 * SECOND;
 
 const runsOwnCode = (container: Container | undefined): container is Container => container?.execution?.kind === 'code';
-
-const headerOf = (headers: Readonly<Record<string, string>>, name: string): string | undefined =>
-  Object.entries(headers).find(([key]) => key.toLowerCase() === name)?.[1];
 
 export class ProgramWatch {
   private readonly kernel: Kernel;
