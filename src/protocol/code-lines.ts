@@ -37,7 +37,7 @@ export interface Variable extends CodeLine {
   readonly value: string;
 }
 
-/** What a running program holds. */
+/** The state of a running program. */
 export interface CodeState {
   /** The lines that have opened its ports. */
   readonly listens: readonly CodeLine[];
@@ -45,7 +45,7 @@ export interface CodeState {
   readonly variables: readonly Variable[];
 }
 
-/** What the running programs hold in one file. */
+/** The state of the running programs in one file. */
 export interface FileInside {
   /** A `CodeLine` is in this file if it has one of these. */
   readonly digests: readonly number[];

@@ -297,7 +297,7 @@ export interface TaskEnd {
   name: string;
 }
 
-/** What a failing program's connections have been doing. `peer` is the task or container at their other end. */
+/** The cause of a program's failure, from its connections. `peer` is the task or container at their other end. */
 export type ProgramCause =
   /** A lasting connection has ended, and no other has replaced it. */
   | { is: 'lost'; peer: ContainerAt; how: LostConnection['how']; end?: TaskEnd; drop?: DropDetail }

@@ -91,7 +91,7 @@ function writeLine(
   const seconds = line.inputs.some(isChange) ? ran : Math.min(ran, WATCHING_SECONDS);
   const before = earlier.flatMap((one) => (one.is === 'line' && one.host === host ? one.command : []));
   const until = at + seconds * SECOND;
-  // What it printed may have come after the time that it now gets.
+  // Its output may have come after its new time limit.
   const isShortened = !end || until + SECOND <= end.at;
   return { move: `${host}: ${withTimeLimit(command, seconds, before)}`, until, ...(!isShortened && { printed }) };
 }
