@@ -35,8 +35,8 @@ type Wrapper = (exports: unknown, require: unknown, module: Module, file: string
 const WRAPPER_START = '(function (exports, require, module, __filename, __dirname) {';
 const IMPORT_OR_EXPORT = /^\s*(import\b\s*[\w{*'"]|export\s)|\bimport\.meta\b/m;
 
-/** Packages only read its keys. */
-const extensions = Object.freeze({ '.js': loadFile, '.json': loadFile, '.node': loadFile });
+/** Packages read its keys, and some add a loader that they never need. */
+const extensions: Record<string, unknown> = { '.js': loadFile, '.json': loadFile, '.node': loadFile };
 
 const cache: Record<string, Module> = Object.create(null);
 
@@ -144,7 +144,10 @@ export function requireFor(module: Module): (specifier: string) => unknown {
   }
   function require(specifier: string): unknown {
     const name = find(specifier);
-    return name.startsWith('/') ? loadFile(name, module) : loadProvided(name);
+    if (!name.startsWith('/')) return loadProvided(name);
+    const hasOwnLoader = (extensions[name.slice(name.lastIndexOf('.'))] ?? loadFile) !== loadFile;
+    if (hasOwnLoader && !stripsTypes(name)) gap('require.extensions');
+    return loadFile(name, module);
   }
   return Object.assign(require, { resolve: find, cache, main: loader.main, extensions });
 }
